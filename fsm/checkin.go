@@ -23,7 +23,7 @@ import (
 //  2. An offline claim has arrived in time (claim_expired).
 //  3. The time is plausible (clock_suspect, too_old).
 //  4. A badge has a holder.
-//  5. The user exists, and is active on the day of the check-in. A badge was read by a device that serves the user.
+//  5. The user exists, and was active at the time of the check-in. A badge was read by a device that serves the user.
 //  6. An offline claim is compatible with the user's open claims.
 //  7. The duplicate rule finds no conflict.
 func (a *applier) checkIn(in attendance.CheckIn) (attendance.Outcome, error) {
@@ -78,11 +78,15 @@ func (a *applier) decideFor(
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
+	mayCheckIn, err := a.MayCheckIn(user, tap.At)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
 
 	switch {
 	case !exists:
 		return a.rejectOrReview(tap, in, attendance.UnknownUser)
-	case !user.IsActiveOn(tap.Day):
+	case !mayCheckIn:
 		return a.rejectOrReview(tap, in, attendance.InactiveUser)
 	case isOtherGroup:
 		tap.Reason = attendance.OtherGroup

@@ -24,6 +24,10 @@ func (r *ReadTx) DirectionFor(level uint32, user uint64, at attendance.Millis) (
 			return 0, err
 		}
 	}
+	// After the last day, there is no next session for which the user could arrive.
+	if leaves, isOpen, err := r.lastNight(u, at); err != nil || isOpen && at >= leaves {
+		return attendance.Out, err
+	}
 	day := r.DayAt(at)
 	f, err := r.ScheduleOf(u, day.Only().Widen(1))
 	if err != nil {

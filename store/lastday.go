@@ -47,3 +47,32 @@ func (r *ReadTx) LosesLastAdmin(old, u attendance.User) (bool, error) {
 	}
 	return true, nil
 }
+
+// MayCheckIn reports whether the account of a user admits a check-in at a time. It does on the days on which it is
+// active, and for the rest of a night session that began on its last day.
+func (r *ReadTx) MayCheckIn(u attendance.User, at attendance.Millis) (bool, error) {
+	if day, _ := r.params.Zone.Day(at); u.IsActiveOn(day) {
+		return true, nil
+	}
+	_, isOpen, err := r.lastNight(u, at)
+	return isOpen, err
+}
+
+// lastNight reports whether at is after a user's last day, but a session of that day still accepts check-outs. If so,
+// leaves is the time from which a scan is a departure from that session.
+func (r *ReadTx) lastNight(u attendance.User, at attendance.Millis) (leaves attendance.Millis, isOpen bool, _ error) {
+	zone := r.params.Zone
+	if day, _ := zone.Day(at); u.LastDay == 0 || day != u.LastDay+1 {
+		return 0, false, nil
+	}
+	f, err := r.ScheduleOf(u, u.LastDay.Only())
+	if err != nil {
+		return 0, false, err
+	}
+	for _, h := range f.Timetable(u.LastDay) {
+		if at < zone.At(u.LastDay, h.End+h.Closes+1) {
+			return zone.At(u.LastDay, h.LeavesFrom()), true, nil
+		}
+	}
+	return 0, false, nil
+}

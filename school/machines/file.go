@@ -240,16 +240,16 @@ func (f *fileRun) canAccept(x examiner, machine attendance.Token, l Line) (bool,
 	}
 	// A machine may be limited to some groups. Without groups, it serves all users.
 	isServed := len(machine.Groups) == 0 || x.TakesPart(u.ID, machine.Groups)
-	day, _ := x.Params().Zone.Day(l.At)
-	if !u.IsActiveOn(day) || !isServed || mayBePadded(x.ReadTx, l.PIN) {
-		return false, nil
+	mayCheckIn, err := x.MayCheckIn(u, l.At)
+	if err != nil || !mayCheckIn || !isServed || mayBePadded(x.ReadTx, l.PIN) {
+		return false, err
 	}
 	cutoff, err := x.Cutoff(x.Params().Deferral, x.Now())
 	if err != nil {
 		return false, err
 	}
 	// A line is too old if it is before the chosen day or, without such a day, beyond the age limit of network uploads.
-	if day < f.Since || f.Since == 0 && l.At < cutoff {
+	if day, _ := x.Params().Zone.Day(l.At); day < f.Since || f.Since == 0 && l.At < cutoff {
 		f.report.Older++
 		return false, nil
 	}

@@ -266,8 +266,11 @@ func needsPerson(s *access.Scope, line attendance.MachineLine, at attendance.Mil
 	if err != nil {
 		return false, err
 	}
-	day, _ := p.Zone.Day(at)
-	return !u.IsActiveOn(day) || !s.Sees(u.ID), nil
+	mayCheckIn, err := s.MayCheckIn(u, at)
+	if err != nil {
+		return false, err
+	}
+	return !mayCheckIn || !s.Sees(u.ID), nil
 }
 
 // button returns the kind, in or out, that the person chose on the machine. It returns 0 if the machine's buttons are

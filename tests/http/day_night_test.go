@@ -71,6 +71,24 @@ func TestPagesShowTheRunningNightBesideTheNewDay(t *testing.T) {
 	wantAbsent(t, s.page(teacherID, "/groups/1"), "21:55", texttest.Phrase(t, "night.session", "Session of"))
 }
 
+func TestNightOfTheLastDayTakesItsCheckOut(t *testing.T) {
+	t.Parallel()
+	s := newNightSchool(t, func(s school) {
+		s.giveCard(aniID, aniCard)
+		s.node.setUp(t, attendance.PutUser{UserID: aniID, LastDay: new(weekStart)})
+		never := attendance.DayRange{Since: weekStart + 1, Until: weekStart + 1}
+		s.node.setUp(t, attendance.Join{GroupID: 1, Users: []uint64{aniID}, DayRange: never})
+	})
+	s.pairKiosk()
+	s.setClock(tuesday, "06:50") // By the school's hours, this would be an arrival.
+	wantParts(t, string(s.do(kioskID, "POST", "/kiosk/cards", `{"card":"`+aniCard+`"}`).body), `"out"`)
+	wantParts(t, string(s.must(adminID, "GET /days?user_id=3&date="+monday, "").body),
+		`"code":"present"`, `"left_at":"2026-11-23T23:50:00.000Z"`)
+
+	s.setClock(tuesday, "10:01")
+	wantParts(t, string(s.send(deviceID, "POST /checkins", `{"user_id":3,"type":"out"}`).body), "inactive_user")
+}
+
 func TestCountersKeepThePeopleOfTheNight(t *testing.T) {
 	t.Parallel()
 	s := newNightSchool(t)
