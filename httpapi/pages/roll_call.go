@@ -196,7 +196,7 @@ func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, ta
 	row := ui.Seat{
 		ID: seat.ID, Member: uiMember(tx, tx.NameInClass(seat.ID, seat.Name), seat.Mark), Was: string(c.Was),
 		ByAll:    c.ByAll || (c.Answer == register.Absent && c.Was == register.Unknown),
-		IsTicked: answer == register.Present, Why: string(answer), Request: requestKind(seat.Member),
+		IsTicked: answer == register.Present, Why: string(answer), Request: requestKind(tx, seat.Member),
 		IsUnknown: isUnknown, IsRemote: isRemote, Seen: uiSeen(tx, seat.Seen),
 	}
 	if c.At != 0 {
@@ -217,9 +217,10 @@ func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, ta
 }
 
 // requestKind returns the kind of a member's undecided leave request, such as "sick", or "" if there is none.
-func requestKind(m register.Member) string {
+func requestKind(tx *access.Scope, m register.Member) string {
 	for _, f := range m.Notes {
-		if n, _ := f.Content.(attendance.Note); n.State == attendance.Requested && n.Code != attendance.Late {
+		n, _ := facts.Shown(tx, f).Content.(attendance.Note)
+		if n.State == attendance.Requested && n.Code != attendance.Late {
 			return cmp.Or(n.Reason.String(), n.Code.String())
 		}
 	}

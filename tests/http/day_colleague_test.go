@@ -112,3 +112,12 @@ func TestFrontDeskNeitherDecidesNorEditsAColleaguesLeave(t *testing.T) {
 		s.must(teacherID, "PATCH "+note, `{"state":"refused"}`)
 	}
 }
+
+func TestRollCallShowsTheFrontDeskNoColleaguesKindOfLeave(t *testing.T) {
+	t.Parallel()
+	const path = "/groups/3/roll-call"
+	s, colleague := newDeskWithColleague(t)
+	s.enterWithReason(colleague, "notes", colleague, `"first":"2026-11-23","reason":"annual_leave"`)
+	s.wantWords(adminID, path, "requests annual leave")
+	s.wantWords(teacherID, path, "Endang", "!annual leave")
+}
