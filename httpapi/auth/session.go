@@ -138,14 +138,18 @@ func (a *Authenticator) startSession(r *web.Request, acc account) (SignIn, error
 		User: acc.user.ID, Epoch: acc.user.SessionEpoch, Global: acc.global, Issued: attendance.MillisOf(now),
 		Expires: attendance.MillisOf(now.Add(access.SessionLife(acc.user))), ID: id,
 	}
+	listed := c.Session()
+	listed.Device = deviceName(r.HTTP.UserAgent())
+	if err := a.ListIfNeeded(r.Context(), listed); err != nil {
+		return SignIn{}, err
+	}
+
 	s := SignIn{Token: c.Sign(acc.secret.Value), User: acc.user, Expires: c.Expires}
 	s.MustChangePassword = acc.temporary || acc.guessable
 	setCookie(r, cookieName, s.Token, "/", access.SessionLife(acc.user))
 	setCookie(r, browserCookie, c.Sign(browserKey(acc.secret)), "/", maxCookieLife)
-	// Add the session to the user's list of devices in the background. The token is valid without that entry.
+	// Add the session to the user's list of devices in the background. The token is already valid.
 	if a.admitToQueue(c.User, attendance.OpListSession) {
-		listed := c.Session()
-		listed.Device = deviceName(r.HTTP.UserAgent())
 		a.sessionQueue.ListSession(listed)
 	}
 	return s, nil

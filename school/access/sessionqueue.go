@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (
@@ -92,4 +94,29 @@ func (q *SessionQueue) retry(ctx context.Context, c attendance.Command) {
 		q.log.Debug("cannot replicate a sign-in or sign-out yet", "command", c.Body.Op(), "error", err)
 		_ = clock.Sleep(ctx, q.cluster.Clock, retryPause, nil) // the loop checks ctx
 	}
+}
+
+// ListIfNeeded stores a new session at once if it would otherwise count as one of the [store.PastSignOuts], which
+// happens only after the clock was set back. It then needs a quorum.
+func (n Cluster) ListIfNeeded(ctx context.Context, s attendance.SignIn) error {
+	var isNeeded bool
+	check := func(tx *store.ReadTx) (err error) {
+		isNeeded, err = tx.IsSignedOut(s)
+		return err
+	}
+	if _, err := n.Node.Read(ctx, cluster.Read{}, check); err != nil || !isNeeded {
+		return err
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, n.Budget)
+	defer cancel()
+	by := attendance.Principal{Kind: attendance.UserPrincipal, ID: s.UserID}
+	command := attendance.Command{Principal: by, Node: n.Node.Name(), Body: attendance.ListSession(s)}
+	result, err := n.Submit(ctx, command)
+	if err != nil {
+		return err
+	}
+	// The browser's next request must find the session on this node.
+	_, err = n.Node.Read(ctx, cluster.Read{MinIndex: result.Index}, func(*store.ReadTx) error { return nil })
+	return err
 }
