@@ -97,7 +97,8 @@ func TestLastSurvivorIsRecovered(t *testing.T) {
 	if err := n.state.View(func(tx *store.ReadTx) error {
 		losses, err := tx.Losses()
 		history := tx.Meta().Cluster.History(done.OldEpoch)
-		if err != nil || len(losses) != 1 || losses[0].Seq >= done.Seq || losses[0].History != history {
+		if err != nil || len(losses) != 1 || losses[0].Seq >= done.Seq || losses[0].History != history ||
+			!losses[0].IsRecovery {
 			t.Errorf("the loss of the recovery: %+v, %v", losses, err)
 		}
 		e, err := tx.Event(done.Seq)

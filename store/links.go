@@ -37,13 +37,13 @@ func (r *ReadTx) SlipExpiry(link attendance.Link, today attendance.Day) (attenda
 	if err != nil {
 		return 0, err
 	}
-	lost, err := r.LostIntervalsSince(r.params.Zone.Start(today - attendance.SlipDays))
+	restores, err := r.restoresSince(r.params.Zone.Start(today - attendance.SlipDays))
 	if err != nil {
 		return 0, err
 	}
 
 	expiry := max(link.Expires, upgraded+attendance.SlipDays)
-	for _, interval := range lost {
+	for _, interval := range restores {
 		restored, _ := r.params.Zone.Day(min(interval.Until, r.params.Zone.Start(today)))
 		expiry = max(expiry, restored+attendance.SlipDays)
 	}

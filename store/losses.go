@@ -19,6 +19,10 @@ type Loss struct {
 	Clock      attendance.Millis // the replicated clock of the surviving state
 	SetBack    attendance.Millis // total by which that state's clock had been set back
 	RestoredAt attendance.Millis // time of the restore by the restoring machine's clock, which may be wrong
+
+	// IsRecovery marks a forced recovery, which signs out no device. It is stored as a second row, so that the first
+	// keeps its format. Releases up to 0.8.0 did not write that row.
+	IsRecovery bool
 }
 
 // LossAfter returns the Loss caused by restoring the state that m describes at restoredAt.
@@ -28,10 +32,17 @@ func LossAfter(m Meta, restoredAt attendance.Millis) Loss {
 
 func (l *Loss) fields() []any { return []any{&l.History, &l.Seq, &l.Clock, &l.SetBack, &l.RestoredAt} }
 
+func (l *Loss) key(prefix []byte) []byte { return slices.Concat(prefix, []byte(l.History)) }
+
 // AddLoss stores a loss. The caller begins a new epoch in the same transaction.
 func (t *Tx) AddLoss(l Loss) error {
-	key := slices.Concat(rowLossPrefix, []byte(l.History))
-	return t.tx.Bucket(bucketMeta).Put(key, attendance.EncodeRow(l.fields()...))
+	meta := t.tx.Bucket(bucketMeta)
+	if l.IsRecovery {
+		if err := meta.Put(l.key(rowRecoveryPrefix), attendance.EncodeRow()); err != nil {
+			return err
+		}
+	}
+	return meta.Put(l.key(rowLossPrefix), attendance.EncodeRow(l.fields()...))
 }
 
 // Losses returns the losses of all histories from which the state descends.
@@ -41,6 +52,7 @@ func (r *ReadTx) Losses() (all []Loss, _ error) {
 		if err := attendance.DecodeRow(v, l.fields()...); err != nil {
 			return nil, fmt.Errorf("%w: %s: %w", ErrCorrupt, k, err)
 		}
+		l.IsRecovery = r.value(bucketMeta, l.key(rowRecoveryPrefix)) != nil
 		all = append(all, l)
 	}
 	return all, nil
@@ -84,6 +96,25 @@ func (r *ReadTx) LostIntervalsSince(t attendance.Millis) (attendance.LostInterva
 		return nil, nil
 	}
 	return r.LostIntervals()
+}
+
+// restoresSince is like [ReadTx.LostIntervalsSince], but omits the intervals of forced recoveries.
+func (r *ReadTx) restoresSince(t attendance.Millis) (restores attendance.LostIntervals, _ error) {
+	lost, err := r.LostIntervalsSince(t)
+	if err != nil || lost == nil {
+		return nil, err
+	}
+	losses, err := r.Losses()
+	if err != nil {
+		return nil, err
+	}
+
+	for i, l := range losses {
+		if !l.IsRecovery {
+			restores = append(restores, lost[i])
+		}
+	}
+	return restores, nil
 }
 
 // Cutoff returns the earliest time that is within an age limit at now. Lost intervals do not count towards the age.

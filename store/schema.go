@@ -119,7 +119,10 @@ var (
 	rowRetention     = []byte("retention")
 	rowLocations     = []byte("locations")
 	rowHold          = []byte("hold")
-	rowLossPrefix    = []byte("loss/") // followed by Loss.History
+
+	// Loss.History follows these prefixes.
+	rowLossPrefix     = []byte("loss/")
+	rowRecoveryPrefix = []byte("recovery/")
 )
 
 // appendFill is the fill percentage of buckets that grow only at the end: a split then leaves the

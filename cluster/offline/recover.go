@@ -240,7 +240,7 @@ func (s *survivor) recover() error {
 	// Store the new epoch and configuration, and a loss: a permanent record of the event after which data may be
 	// missing.
 	loss := store.LossAfter(m, attendance.MillisOf(s.cfg.Clock.Now()))
-	loss.Seq = min(loss.Seq, committed)
+	loss.Seq, loss.IsRecovery = min(loss.Seq, committed), true
 	if err := s.state.Update(func(tx *store.Tx) error {
 		tx.SetMeta(func(m *store.Meta) { m.Cluster, m.Epoch = s.cluster, epoch })
 		return errors.Join(tx.AddLoss(loss), tx.PutConfiguration(raft.EncodeConfiguration(configuration)))

@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/parents/link"
 	"github.com/hadir-school/hadir/school/schooltest"
+	"github.com/hadir-school/hadir/store"
 )
 
 const day = 24 * time.Hour
@@ -66,4 +67,22 @@ func TestRestoreRenewsEverySlip(t *testing.T) {
 	s.Restore(s.Entries())
 	s.wantOpenAfter(29*day, visit, nil)
 	s.wantOpenAfter(day, visit, link.ErrExpired)
+}
+
+func TestRecoveryRenewsNoSlip(t *testing.T) {
+	t.Parallel()
+	s := newSchool(schooltest.New(t))
+	visit := s.putLink(attendance.LinkIssued)
+	s.wantOpenAfter(60*day, visit, link.ErrExpired)
+
+	s.Must(s.State.Update(func(tx *store.Tx) error {
+		loss := store.LossAfter(tx.Meta(), s.Now())
+		loss.IsRecovery = true
+		tx.SetMeta(func(m *store.Meta) { m.Epoch++ })
+		return tx.AddLoss(loss)
+	}))
+	s.wantOpenAfter(0, visit, link.ErrExpired)
+
+	s.Restore(s.Entries())
+	s.wantOpenAfter(0, visit, nil)
 }
