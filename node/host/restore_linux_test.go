@@ -47,17 +47,23 @@ func (p provider) backUp(h *Host, day int) string {
 	must(t, snapshot.WriteEncrypted(t.Context(), &content, backupKeys[0]))
 
 	path := backupIn(dir, fmt.Sprintf("hadir-2020-01-%02d-010101-server-aaaaaaaa.backup", day))
-	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+	must(t, writePublic(path, content.Bytes()))
+	p.serveNode(h, func(w http.ResponseWriter, _ *http.Request) {
 		if err := json.NewEncoder(w).Encode(local.Backup{Path: path}); err != nil {
 			t.Error(err)
 		}
-	}))
-	t.Cleanup(node.Close)
-	must(t, writePublic(path, content.Bytes()))
+	})
 	must(t, writePublic(filepath.Join(dir, "node.db"), nil))
-	must(t, os.WriteFile(filepath.Join(dir, "local.token"), []byte(node.Listener.Addr().String()+" token"), 0o600))
 	must(t, choices.SaveKey(dir, p.key))
 	return path
+}
+
+// serveNode starts a fake node for the school smp1.
+func (p provider) serveNode(h *Host, handler http.HandlerFunc) {
+	node := httptest.NewServer(handler)
+	p.t.Cleanup(node.Close)
+	token := filepath.Join(h.dataDir("smp1"), "local.token")
+	must(p.t, os.WriteFile(token, []byte(node.Listener.Addr().String()+" token"), 0o600))
 }
 
 // newCopiedHost returns a host whose school has a copy of day 1, and the path of that backup.
@@ -73,17 +79,14 @@ func TestUnconfirmedRestoreLeavesTheCopiesAlone(t *testing.T) {
 	h, first := p.newCopiedHost()
 	state := local.Backup{Path: p.backUp(h, 2), IsCopy: true}
 	var mu sync.Mutex
-	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	p.serveNode(h, func(w http.ResponseWriter, r *http.Request) {
 		mu.Lock()
 		defer mu.Unlock()
 		state.IsCopy = state.IsCopy && !strings.HasSuffix(r.URL.Path, "/confirm-restore")
 		if err := json.NewEncoder(w).Encode(state); err != nil {
 			t.Error(err)
 		}
-	}))
-	t.Cleanup(node.Close)
-	token := filepath.Join(h.dataDir("smp1"), "local.token")
-	must(t, os.WriteFile(token, []byte(node.Listener.Addr().String()+" token"), 0o600))
+	})
 	wantCopies := func(want ...string) {
 		t.Helper()
 		if got, err := filepath.Glob(p.copyOf("*.backup")); err != nil || !reflect.DeepEqual(got, want) {
@@ -97,6 +100,32 @@ func TestUnconfirmedRestoreLeavesTheCopiesAlone(t *testing.T) {
 	must(t, h.ConfirmRestore(t.Context(), nil))
 	must(t, h.Copy(t.Context()))
 	wantCopies(p.copyOf(first), p.copyOf(state.Path))
+}
+
+func TestConfirmRestoreOfASchoolWithAnOlderBinary(t *testing.T) {
+	p := newProvider(t)
+	h := p.newHost()
+	p.backUp(h, 1)
+	var out strings.Builder
+	h.Out = &out
+	confirm := func(backup string) error {
+		out.Reset()
+		p.serveNode(h, func(w http.ResponseWriter, r *http.Request) {
+			if backup == "" || !strings.HasSuffix(r.URL.Path, "/backup") {
+				http.Error(w, "this version does not know the request", http.StatusConflict)
+				return
+			}
+			fmt.Fprint(w, backup)
+		})
+		return h.ConfirmRestore(t.Context(), nil)
+	}
+
+	must(t, confirm(`{"is_copy": false}`))
+	wantError(t, confirm(""), "failed for smp1")
+	wantError(t, confirm(`{"is_copy": true}`), "failed for smp1")
+	if page := testSettings.url("smp1") + "/admin/restored"; !strings.Contains(out.String(), page) {
+		t.Errorf("the output %q lacks %s", out.String(), page)
+	}
 }
 
 func (p provider) copyOf(path string) string {
