@@ -13,8 +13,8 @@ type GuardianLinks struct {
 	NoPhone []string // names of the pupils without a guardian's number
 	// Locked lists the links that are locked after too many wrong tries. Their Address and Code are empty.
 	Locked []LinkSlip
-	// Expired lists the slips on this page that admit no new device, also without Address and Code. AllExpired is the
-	// button that unlocks those of the whole selection.
+	// Expired lists the other slips on this page that admit no new device, also without Address and Code. AllExpired is
+	// the button that unlocks those of the whole selection.
 	Expired    []LinkSlip
 	AllExpired Lacking
 

@@ -95,8 +95,9 @@ func printoutOf(
 	if err != nil {
 		return p, err
 	}
+	printed := idsIn(groups)
 	for _, u := range classless {
-		if len(tx.GroupsOf(u.ID, store.Member)) == 0 {
+		if len(tx.GroupsOf(u.ID, store.Member)) == 0 && !slices.Contains(printed, u.ID) {
 			p.Classless++
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"testing"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -61,4 +62,43 @@ func TestExpiredSlipsAreReprintedOnlyByTheirOwnButton(t *testing.T) {
 	page := s.page(teacherID, r.Header.Get("Location"))
 	wantParts(t, page, anisLink.Code(), texttest.English(t, "did.links_unlocked"))
 	wantNone(t, page, `id="expired"`)
+}
+
+func TestUnlockAllIncludesPickedPupilsWithoutAGroup(t *testing.T) {
+	t.Parallel()
+	s, _ := newFamily(t)
+	s.must(adminID, "POST /users", `{"name":"Dewi","role":"student"}`) // id 7, in no group
+	const slips, action = "do=slips&pick.3=on&pick.7=on", "/admin/links?only=3-3.7-7"
+	s.posted(selectionPath, slips, http.StatusOK)
+	s.travelTo(afterExpiry)
+
+	wantParts(t, s.posted(selectionPath, slips, http.StatusOK), `action="`+action+`"`)
+	r := s.form(adminID, action, "unlock=expired", http.StatusSeeOther)
+	page := s.page(adminID, r.Header.Get("Location"))
+	wantParts(t, page, anisLink.Code(), "<strong>Dewi</strong>")
+	wantNone(t, page, `id="expired"`, "Budi")
+	if r := s.must(adminID, "GET /users/7/guardian-link", ""); r.at("last_day") != "2027-01-31" {
+		t.Errorf("the link is %s", r.body)
+	}
+}
+
+func TestExpiredSlipKeepsItsLockUntilItsOwnButtonIsPressed(t *testing.T) {
+	t.Parallel()
+	s, _ := newFamily(t)
+	const links = "/groups/1/links"
+	for range attendance.MaxWrongTries {
+		s.node.setUp(t, attendance.PutFact{Content: attendance.Link{
+			UserID: aniID, Change: attendance.LinkMissed, Secret: anisLink.Secret,
+		}})
+	}
+	s.travelTo(afterExpiry)
+
+	s.form(teacherID, links+"?only=3-3", "unlock=expired", http.StatusSeeOther)
+	page := s.page(teacherID, links)
+	wantParts(t, page, `id="locked"`, links+"/unlock", links+"?user_id=3")
+	wantNone(t, page, `id="expired"`, anisLink.Code())
+	wantParts(t, s.page(teacherID, links+"?user_id=3"), `id="locked"`, "<h2>Ani</h2>", links+"/replace?user_id=3")
+
+	s.form(teacherID, links+"/unlock", "user_id=3", http.StatusSeeOther)
+	s.newParent().try(anisLink.Code(), "7890", http.StatusOK, "Ani X-1")
 }

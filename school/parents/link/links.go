@@ -106,8 +106,8 @@ func Unlock(ctx context.Context, c *access.Caller, key string, pupil uint64) err
 	return change(ctx, c, key, attendance.Link{UserID: pupil, Change: attendance.LinkUnlocked})
 }
 
-// UnlockExpired unlocks the links of those pupils whose slips have expired. After an error, a repeated call unlocks
-// the rest.
+// UnlockExpired unlocks the links of the pupils whom [Expired] returns. After an error, a repeated call unlocks the
+// rest.
 func UnlockExpired(ctx context.Context, c *access.Caller, pupils []uint64) error {
 	var expired []uint64
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
@@ -125,14 +125,15 @@ func UnlockExpired(ctx context.Context, c *access.Caller, pupils []uint64) error
 	return err
 }
 
-// Expired returns those of some active pupils whose slips have expired. Its problems are those of [ReadSlip].
+// Expired returns those of some active pupils whose slips have expired. It omits locked links, because unlocking gives
+// a guesser new tries: a teacher must unlock each of those separately. Its problems are those of [ReadSlip].
 func Expired(s *access.Scope, pupils []uint64) (expired []uint64, _ error) {
 	for _, pupil := range pupils {
 		slip, err := ReadSlip(s, pupil)
 		if err != nil {
 			return nil, err
 		}
-		if slip.IsExpired {
+		if slip.IsExpired && !slip.Locked {
 			expired = append(expired, pupil)
 		}
 	}
