@@ -38,6 +38,11 @@ var exceptions = []exception{
 	{"0.7.0", storage, unchosenYears, yearsWereDeletedUnasked},
 	{"0.8.0", storage, unchosenYears, yearsWereDeletedUnasked},
 
+	{"0.5.0", storage, goneGuardSwitch, guessableWasAllowed},
+	{"0.6.0", storage, goneGuardSwitch, guessableWasAllowed},
+	{"0.7.0", storage, goneGuardSwitch, guessableWasAllowed},
+	{"0.8.0", storage, goneGuardSwitch, guessableWasAllowed},
+
 	{"0.8.0", programs, `^POST /users/import is gone$`, secondImport},
 	{"0.8.0", programs, `^GET /jobs/\{\}/result: response: \.200\.body\.stopped is gone$`, secondImport},
 	{
@@ -68,6 +73,11 @@ const yearsWereDeletedUnasked = "old school years were deleted although no admin
 
 // unchosenYears matches the setting that is empty until an administrator enters a number.
 const unchosenYears = `\.keep_years was 3, is $`
+
+const (
+	guessableWasAllowed = "a setting allowed guessable passwords from the internet"
+	goneGuardSwitch     = `\.guard_passwords is gone$`
+)
 
 const skipWasUnsure = "a skipped lesson was unsure if only one teacher had marked the pupil present"
 
