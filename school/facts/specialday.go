@@ -99,7 +99,8 @@ func (r reader) ends(s attendance.SpecialDay) (ends attendance.Ends) {
 func completeSpecialDay(s *access.Scope, old attendance.Fact, c attendance.Content) (attendance.Content, error) {
 	if day, ok := c.(attendance.SpecialDay); ok {
 		day.ClassWeek = cmp.Or(day.ClassWeek, defaultClassWeek(old.Content, day))
-		if before, exists := old.Content.(attendance.SpecialDay); exists && day.HasHoursOf(before) {
+		before, exists := old.Content.(attendance.SpecialDay)
+		if exists && day.Name != before.Name && day.HasHoursOf(before) {
 			day.Except = before.Except // A new name changes no one's hours.
 			return day, nil
 		}

@@ -135,6 +135,8 @@ func TestFrontDeskCannotChangeItsOwnAttendanceCode(t *testing.T) {
 	refused("PATCH /special-days/2", fmt.Sprintf(`{"groups":[%v]}`, staff))
 	wantParts(t, s.page(teacherID, "/desk"), "only X-1")
 
+	s.must(adminID, "PATCH /special-days/1", `{"name":"Banjir besar"}`)
+	s.wantLetters(teacherID, monday, "late 40")
 	s.must(adminID, "PATCH /special-days/1", `{}`)
 	s.wantLetters(teacherID, monday, "present")
 	s.must(adminID, "POST /special-days", strings.Replace(lenientHours(staff), "45", "5", 1))
