@@ -32,11 +32,12 @@ func (u User) PlannedLastDay() Day { return cmp.Or(u.LastDay, u.HeldLastDay) }
 
 // withActive returns the user after an activation or a deactivation by hand. The last day is held in between.
 func (u User) withActive(isActive bool) User {
+	u.Active = isActive
 	if isActive {
-		u.Active, u.LastDay, u.HeldLastDay = true, u.HeldLastDay, 0
-		return u
+		u.LastDay, u.HeldLastDay = u.HeldLastDay, 0
+	} else {
+		u.LastDay, u.HeldLastDay = 0, u.LastDay
 	}
-	u.Active, u.LastDay, u.HeldLastDay = false, 0, u.LastDay
 	return u
 }
 

@@ -21,10 +21,11 @@ func TestNewSessionIsStoredAtOnceOnlyIfPastSignOutsCoverIt(t *testing.T) {
 			isSignedOut, err := tx.IsSignedOut(x)
 			s.Must(err)
 			rows, err := tx.SignIns(user)
+			s.Must(err)
 			if isSignedOut != wantSignedOut || len(rows) != wantRows {
 				t.Errorf("session %d: signed out %t, with the rows %+v", x.ID, isSignedOut, rows)
 			}
-			return err
+			return nil
 		}))
 	}
 	s.Must(s.Cluster.ListIfNeeded(t.Context(), session(1)))
