@@ -7,7 +7,7 @@ import (
 
 func TestLineOfAFileCountsOnceByAnyWay(t *testing.T) {
 	t.Parallel()
-	w := newWall(t).add()
+	w := newWall(t).add().connect()
 	w.setClock(tuesday, "08:00")
 	w.touch(tuesday, "06:50", "14")
 	w.upload()

@@ -188,7 +188,7 @@ func TestThirtyThousandOldLinesAreOneBundle(t *testing.T) {
 
 func TestUploadContinuesAfterATimeout(t *testing.T) {
 	t.Parallel()
-	w := newWall(t).add()
+	w := newWall(t).add().connect()
 	w.setClock(monday, "07:00")
 	for i := range 100 {
 		w.touch("2026-11-02", "06:55", fmt.Sprint(i))
