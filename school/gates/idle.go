@@ -103,25 +103,25 @@ func (g Gate) refutesIdle(tx *store.ReadTx, o attendance.Outage, usage *Usage) (
 }
 
 // withoutExplained returns the arrivals of the people who have come to a gate for a session, or are missing there. It
-// leaves out people who have checked in by phone, or have leave, other hours or a day off.
+// leaves out people who have leave, other hours or a day off. It keeps those who have checked in by phone, as people do
+// at a broken gate.
 func withoutExplained(tx *store.ReadTx, s session, all []Arrival, came map[uint64]bool) (kept []Arrival, _ error) {
 	register, err := tx.Register(s.Day.Only())
 	if err != nil {
 		return nil, err
 	}
-	isArrival := func(x attendance.Sighting) bool { return x.Kind == attendance.In && s.onTime.Has(x.At) }
 	for _, a := range all {
 		if came[a.UserID] {
 			kept = append(kept, a)
 			continue
 		}
-		_, f, err := register.Read(a.UserID)
+		f, err := register.Schedule(a.UserID)
 		if err != nil {
 			return nil, err
 		}
 		leave := f.Leave(s.DatedSession)
 		isExcused := leave.Excuse.Code != 0 || leave.LateFrom() > s.LateFrom()
-		if !isExcused && slices.Contains(f.Sessions(s.Day), s.Hours) && !slices.ContainsFunc(f.Records, isArrival) {
+		if !isExcused && slices.Contains(f.Sessions(s.Day), s.Hours) {
 			kept = append(kept, a)
 		}
 	}

@@ -285,7 +285,7 @@ func TestIdleGateProvesNoAbsence(t *testing.T) {
 		{"it is plugged in again", monday + "30:40 early main; 30:45 four main; 31:05 early main; 32:00", "??"},
 		{"three people are missing", monday + "30:40 early main; 30:45 five main; 32:00", "AA"},
 		{"one of four is sick", monday + "30:40 early main; 30:45 four main; 31:30 excuse main; 32:00", "AA"},
-		{"one of four uses her phone", monday + "30:40 early main; 30:45 four main; 31:00 phone main; 32:00", "AA"},
+		{"one of four uses her phone", monday + "30:40 early main; 30:45 four main; 31:00 phone main; 32:00", "??"},
 		{"one of four comes late", monday + "30:40 early main; 30:45 four main; 31:50 one main; 32:00", "AA"},
 		{"one of four takes another gate", monday + "30:40 early main; 30:45 four main; 31:00 one side; 32:00", "AA"},
 		{"it works while they usually come",
