@@ -62,7 +62,7 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 		old = u
 	}
 	u := old
-	if u.HeldLastDay < a.today() { // An activation after that day is a return to the school.
+	if b.Active != nil && u.HeldLastDay < a.today() { // An activation after that day is a return to the school.
 		u.HeldLastDay = 0
 	}
 	u = b.Apply(u)
