@@ -116,7 +116,7 @@ func readEarlierLeavers(tx *access.Scope, d *ui.AdminHome) error {
 			continue
 		}
 		stays := ui.Choice{ID: l.ID, Name: tx.NameInSchool(l.ID, l.Name)}
-		stays.Picked = l.MayStay || d.Values.Has(fmt.Sprint("pick.", l.ID))
+		stays.Picked = d.Values.Has(fmt.Sprint("pick.", l.ID)) || l.MayStay && len(d.Values) == 0
 		d.Leavers.People = append(d.Leavers.People, ui.EarlierLeaver{Choice: stays, LastDay: l.Last.Time()})
 	}
 	return nil

@@ -23,7 +23,7 @@ type Leaver struct {
 	attendance.User
 	Last       attendance.Day // the last day in a group
 	IsGraduate bool
-	// MayStay means that little points to a departure: the person has only stopped teaching a group, or was its only
+	// MayStay means that little points to a departure: the person has taught a group until its end, or was its only
 	// member.
 	MayStay bool
 }
@@ -61,8 +61,8 @@ func EarlierLeavers(tx *store.ReadTx) (all []Leaver, _ error) {
 }
 
 // leaverOf reports whether a user is a graduate without a later class, or all of the user's memberships end. graduated
-// is from GraduationDays. It is no departure if a group is deleted, or most of its members leave it together. The last
-// administrator never leaves.
+// is from GraduationDays. It is no departure if a group is deleted, or a member leaves it together with most others.
+// The last administrator never leaves.
 func leaverOf(tx *store.ReadTx, u attendance.User, graduated attendance.Day) (_ Leaver, isLeaver bool, _ error) {
 	all, err := Memberships(tx, u.ID)
 	if err != nil {
@@ -79,11 +79,15 @@ func leaverOf(tx *store.ReadTx, u attendance.User, graduated attendance.Day) (_ 
 	}
 	// A school may enter the end of each school year at its start, for whole classes.
 	others, staying, err := countStaying(tx, u.ID, last)
-	if err != nil || others > 0 && 2*staying <= others {
+	if err != nil {
 		return Leaver{}, false, err
 	}
+	mostStay := 2*staying > others
+	if !mostStay && others > 0 && last.As != TeacherRole {
+		return Leaver{}, false, nil
+	}
 	isLastAdmin, err := tx.LosesLastAdmin(u, attendance.User{ID: u.ID})
-	return Leaver{User: u, Last: last.Until - 1, MayStay: others == 0 || last.As == TeacherRole}, !isLastAdmin, err
+	return Leaver{User: u, Last: last.Until - 1, MayStay: !mostStay}, !isLastAdmin, err
 }
 
 // lastMembership returns the membership that ends last, or zero. Of those that end together, it prefers a stay in a

@@ -150,8 +150,7 @@ func TestHomeKeepsThoseWhoseSchoolYearOrHomeroomHasEnded(t *testing.T) {
 	s.addPupil("Dewi", 1, "2026-11-01") // She is the only one without an end date.
 	ended := attendance.DayRange{Since: weekStart + 1, Until: weekStart + 1}
 	s.node.setUp(t, attendance.Join{GroupID: 1, Users: []uint64{aniID, budiID}, DayRange: ended})
-	handover := attendance.DayRange{Since: weekStart + 9, Until: weekStart + 9}
-	s.node.setUp(t, attendance.Join{GroupID: 1, Users: []uint64{teacherID}, AsTeachers: true, DayRange: handover})
+	s.node.setUp(t, attendance.Join{GroupID: 1, Users: []uint64{teacherID}, AsTeachers: true, DayRange: ended})
 	s.setLevel(attendance.MinLevel)
 	s.node.setUp(t, attendance.SetLevel{Level: attendance.Level})
 	s.wantWords(adminID, "/admin", "1 leaver can still sign in")
@@ -160,6 +159,17 @@ func TestHomeKeepsThoseWhoseSchoolYearOrHomeroomHasEnded(t *testing.T) {
 	s.node.setUp(t, attendance.BeginDay{})
 	s.wantWords(adminID, "/admin", "1 leaver can still sign in", "Pupils without a class", "Ani", "Budi")
 	wantParts(t, s.page(adminID, "/admin"), `name="pick.2" value="on" checked`)
+}
+
+func TestHomeEndsATeacherWhoLeftHerClassInMidYear(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	ended := attendance.DayRange{Since: weekStart + 1, Until: weekStart + 1}
+	s.node.setUp(t, attendance.Join{GroupID: 1, Users: []uint64{teacherID}, AsTeachers: true, DayRange: ended})
+	s.setLevel(attendance.MinLevel)
+	s.node.setUp(t, attendance.SetLevel{Level: attendance.Level})
+	s.wantWords(adminID, "/admin", "1 leaver can still sign in")
+	wantAbsent(t, s.page(adminID, "/admin"), `name="pick.2" value="on" checked`)
 }
 
 func TestImportSaysThatAMoveCancelsTheLastDay(t *testing.T) {
