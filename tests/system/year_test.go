@@ -34,7 +34,7 @@ const (
 // These bound the clicks and filled fields of the administrator.
 const (
 	maxSetupActions   = 71 // includes opening and printing a second part of the cards
-	maxNewYearActions = 25
+	maxNewYearActions = 23
 )
 
 // TestSchoolLivesAYearByTheGuide follows docs/school/first-week.md and school-year.md in a browser. Between the days
@@ -54,7 +54,7 @@ func TestSchoolLivesAYearByTheGuide(t *testing.T) {
 	y.setUp(first)
 	y.wantActions("the setup", maxSetupActions)
 
-	y.liveMorning(first, 3*gradeSize)
+	y.liveMorning(first, 3*gradeSize, 0)
 	y.startAt(february.Add(6 * time.Hour))
 	y.closeLastMonth()
 	t.Logf("closing the month: %d actions", y.actions)
@@ -63,7 +63,7 @@ func TestSchoolLivesAYearByTheGuide(t *testing.T) {
 	y.startAt(july.AddDate(0, 0, -21).Add(10 * time.Hour))
 	y.goHome()
 	y.prepareYear(july)
-	y.liveMorning(july, 3*gradeSize+1)
+	y.liveMorning(july, 3*gradeSize+1, gradeSize-1)
 	y.wantActions("the new year", maxNewYearActions)
 
 	y.goHome()
@@ -310,11 +310,15 @@ func (y *schoolYear) prepareYear(first time.Time) {
 	y.importHolidays(first.AddDate(0, 0, -14), first.AddDate(0, 0, -1), first.AddDate(0, 0, 36))
 }
 
-// liveMorning shows each printed card at 06:30, and checks at 10:00 that all pupils are present.
-func (y *schoolYear) liveMorning(day time.Time, pupils int) {
+// liveMorning shows each printed card at 06:30, and checks at 10:00 that all pupils are present. The graduates stay at
+// home, because their accounts have ended on the day before.
+func (y *schoolYear) liveMorning(day time.Time, pupils, graduates int) {
 	y.t.Helper()
 	y.stop()
-	cards := y.printedCodes()
+	cards, leavers := y.printedCodes(day.AddDate(0, 0, -1))
+	if leavers != graduates {
+		y.t.Fatalf("%d accounts end before %s, want %d", leavers, day.Format(time.DateOnly), graduates)
+	}
 	y.startAt(day.Add(6*time.Hour + 30*time.Minute))
 
 	const read = `fetch("/kiosk/cards", {
@@ -342,8 +346,8 @@ func (y *schoolYear) liveMorning(day time.Time, pupils int) {
 }
 
 // printedCodes returns the codes on the printed cards. Pages have them only as pictures, so it reads them from the
-// files of the stopped server.
-func (y *schoolYear) printedCodes() (codes []string) {
+// files of the stopped server. It leaves out the people whose accounts end with lastDay, and counts them.
+func (y *schoolYear) printedCodes(lastDay time.Time) (codes []string, leavers int) {
 	y.t.Helper()
 	state, err := store.OpenState(filepath.Join(y.dir, "data", "state.db"), store.Options{})
 	must(y.t, err)
@@ -355,13 +359,17 @@ func (y *schoolYear) printedCodes() (codes []string) {
 			if err != nil {
 				return err
 			}
+			if u.LastDay.String() == lastDay.Format(time.DateOnly) {
+				leavers++
+				continue
+			}
 			if slices.Contains(y.printed, u.Name) {
 				codes = append(codes, u.PrintedCard)
 			}
 		}
 		return nil
 	}))
-	return codes
+	return codes, leavers
 }
 
 // closeLastMonth closes January for all classes, on 1 February.
