@@ -126,8 +126,14 @@ func (s *twins) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(r.Body)
 	must(s.t, err)
 	isForm := r.Method == http.MethodPost
-	want := s.current.serve(w, r, body)
+	response := &copiedResponse{ResponseWriter: w}
+	want := s.current.serve(response, r, body)
 	if !isForm && len(want) == 0 { // Some pages store an audit event, which both states need.
+		return
+	}
+
+	// Only the current binary refuses a holiday that the calendar already has. A second entry changes no day.
+	if len(want) == 0 && strings.Contains(response.body.String(), `id="wrong-day_off"`) {
 		return
 	}
 
@@ -139,6 +145,17 @@ func (s *twins) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.t.Logf("the states differ after %s %s", r.Method, r.URL.RequestURI())
 		s.reset() // Otherwise later forms would act on different data.
 	}
+}
+
+// copiedResponse keeps a copy of the body that is written to a response.
+type copiedResponse struct {
+	http.ResponseWriter
+	body bytes.Buffer
+}
+
+// Write implements http.ResponseWriter.
+func (c *copiedResponse) Write(b []byte) (int, error) {
+	return io.MultiWriter(&c.body, c.ResponseWriter).Write(b)
 }
 
 // compare counts a form, or reports the first events that differ.
@@ -158,13 +175,18 @@ func (s *twins) compare(r *http.Request, body []byte, got, want []string) {
 // byPreviousRules removes what only the rules of the current command level add to events. Those rules do not apply
 // during a rolling upgrade, but the current twin has no older member to keep its level down.
 func byPreviousRules(events []string) []string {
-	events = slices.Clone(events)
+	events = slices.DeleteFunc(slices.Clone(events), storesLastDay)
 	for i, event := range events {
 		if strings.HasPrefix(event, "attendance.duplicate ") {
 			events[i] = strings.Replace(event, `"reason":"reversal",`, "", 1)
 		}
 	}
 	return events
+}
+
+// storesLastDay reports whether an event stores the last day of an account, as a graduation or a departure does.
+func storesLastDay(event string) bool {
+	return strings.HasPrefix(event, "user.") && strings.Contains(event, `"last_day":`)
 }
 
 var idField = regexp.MustCompile(`"id":\d+`)
