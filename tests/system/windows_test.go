@@ -201,6 +201,7 @@ func TestWindowsKeepsCheckInsThroughKillsAndARestore(t *testing.T) {
 	awaitRecords(t, w.signIn(), 0)
 	w.wait(w.hadir("restore monday.backup"+access), 0)
 	awaitRecords(t, w.signIn(), 35)
+	wantText(t, w.wait(w.hadir("confirm-restore"+access), 0), "this is the real school")
 	checkInNew(t, w.signIn(), 35, 40)
 	w.await(`test "$(ls second/state*)" = second/state.db`)
 	node.Kill()
