@@ -223,7 +223,9 @@ func (s *School) CheckIn(kind attendance.Kind, users ...uint64) {
 
 // Token returns the token of a session of a user. It never expires.
 func (s *School) Token(user uint64) string {
-	return access.Claims{User: user, ID: 1, Issued: s.Now(), Expires: attendance.MaxMillis}.Sign(s.secret)
+	id, err := access.NewSessionID(bytes.NewReader(make([]byte, 8)), access.Marks{})
+	s.Must(err)
+	return access.Claims{User: user, ID: id, Issued: s.Now(), Expires: attendance.MaxMillis}.Sign(s.secret)
 }
 
 // Caller returns a user who has signed in, with the permissions that the user has on an API route about people.
