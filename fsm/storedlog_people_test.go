@@ -36,6 +36,18 @@ func TestStoredLogForgetsAnExpiredSignOut(t *testing.T) {
 	})
 }
 
+func TestStoredLogReservesNoSessionID(t *testing.T) {
+	wantRuleChange(t, attendance.SignOutLevel, "false", "true", func(level uint32) any {
+		c := newGateAt(t, level)
+		ended := c.session(1)
+		ended.ID = store.PastSignOuts
+		c.done(attendance.EndSession(ended))
+		c.now += 60 * aDay
+		c.done(attendance.ListSession(c.session(2)))
+		return c.isSignedOut(ended)
+	})
+}
+
 func TestStoredLogLetsAnAPITokenEraseAnAdministrator(t *testing.T) {
 	wantRuleChange(t, attendance.ReplaceLevel, "done", "rejected", func(level uint32) any {
 		c := newScripts(t)

@@ -33,7 +33,16 @@ func TestStoredLogRecordsNoExpiryOfASlip(t *testing.T) {
 	})
 }
 
-func TestOlderSlipGetsItsTimeFromTheFirstEventAfterTheUpgrade(t *testing.T) {
+func TestStoredLogNotesNoOlderSlipsAtAnEarlierUpgrade(t *testing.T) {
+	c := newSlipAt(t, attendance.SlipLevel-2)
+	c.raise(attendance.SlipLevel - 1)
+	version := query(c, func(r *store.ReadTx) (uint64, error) { return r.ItemVersion(attendance.OlderSlipsItem), nil })
+	if version != 0 {
+		t.Errorf("the item about older slips has version %d, want none", version)
+	}
+}
+
+func TestStoredLogSlipGetsItsTimeFromTheFirstEventAfterTheUpgrade(t *testing.T) {
 	c := newSlipAt(t, attendance.SlipLevel-1)
 	wantAfter := func(days attendance.Millis, want attendance.Day) {
 		t.Helper()

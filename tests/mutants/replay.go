@@ -96,8 +96,12 @@ var replayMutants = []mutant{
 	fold("expired-photo", "fsm/photo.go", "a.level >= attendance.ExpiredPhotoLevel"),
 	fold("equipment", "fsm/people.go", "a.level < attendance.EquipmentLevel"),
 	fold("slip-expiry", "fsm/link.go", "a.level >= attendance.SlipLevel"),
+	fold("slip-upgrade-once", "fsm/link.go", "m.Level >= attendance.SlipLevel"),
+	fold("slip-upgrade", "fsm/link.go", "|| level < attendance.SlipLevel"),
+	fold("slip-before-upgrade", "store/links.go", "r.meta.Level < attendance.SlipLevel"),
 	fold("keep-years", "store/hold.go", "r.meta.Level >= attendance.KeepYearsLevel"),
 	fold("sign-out-summary", "fsm/session.go", "a.level < attendance.SignOutLevel"),
+	fold("sign-out-summary-id", "fsm/session.go", "a.level >= attendance.SignOutLevel"),
 	fold("reversal", checkin, "a.level < attendance.ReversalLevel"),
 	fold("exit", "store/exits.go", "level < attendance.ExitLevel"),
 }
