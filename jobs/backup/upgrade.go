@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"syscall"
 	"time"
 
 	"github.com/hadir-school/hadir/cluster/datadir"
@@ -44,7 +45,8 @@ func BeforeUpgrade(ctx context.Context, c Config, node string) error {
 		r.Version = c.Version
 		return datadir.WriteMarker(c.DataDir, recordName, r)
 	})
-	if errors.Is(err, fs.ErrNotExist) { // A new node, or one whose state is rebuilt, has no file yet.
+	// A new node, or one whose state is rebuilt, has no file yet. The start reports a path that is no directory.
+	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) {
 		return nil
 	}
 	return err
