@@ -31,7 +31,7 @@ func TestRetriedWritesDeclareTheIdempotencyKey(t *testing.T) {
 
 	// docs/operate/load-balancer.md explains why these routes are sent once, although they have a key.
 	sentOnce := regexp.MustCompile(`^/api/v1/((cluster|queue|export|notices)/.*|tokens|reviews|gateway/trial|` +
-		`.*/(promote|replace|password|bundle|read-again))$`)
+		`restore/confirm|.*/(promote|replace|password|bundle|read-again))$`)
 
 	for _, route := range doc.Paths {
 		path := variable.ReplaceAllString(route.Name, "1")
