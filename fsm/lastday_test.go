@@ -18,7 +18,7 @@ func (c *client) localDay() attendance.Day {
 func (c *client) wantAccount(user uint64, isActive bool, last attendance.Day) {
 	c.t.Helper()
 	if u := c.user(user); u.Active != isActive || u.LastDay != last {
-		c.t.Errorf("user %d: active %t with the last day %d, want %t with %d", user, u.Active, u.LastDay, isActive, last)
+		c.t.Errorf("user %d: active %t until day %d, want %t until %d", user, u.Active, u.LastDay, isActive, last)
 	}
 }
 

@@ -31,7 +31,7 @@ import (
 func (o *Options) applyHosting() error {
 	if o.Hosted == "" {
 		if len(o.MachinesFrom) > 0 {
-			return &UsageError{"--machines-from needs --hosted: remove it, because each machine has a confirmed address"}
+			return &UsageError{"--machines-from needs --hosted: remove it, as each machine has a confirmed address"}
 		}
 		if setup.IsSocket(o.HTTPAddr) || setup.IsSocket(o.MachineAddr) || o.Operator != "" || o.PrivateGateway {
 			return &UsageError{"unix: addresses, --operator and --private-gateway need --hosted"}

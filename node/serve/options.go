@@ -36,11 +36,11 @@ const RedisHelp = "Redis for second copies of queued check-ins, for jobs, and fo
 type Options struct {
 	NodeID            string        `help:"Name of this node, unique in the cluster." default:"${hostname}"`
 	DataDir           string        `help:"Directory for the data of this node." default:"./data"`
-	BackupDir         string        `help:"Default folder for backups. Default: backups in --data-dir." placeholder:"DIR"`
+	BackupDir         string        `help:"Default folder for backups. Default: in --data-dir." placeholder:"DIR"`
 	HTTPAddr          string        `help:"Address of the pages and the API. Hosted: or unix:PATH." default:":8080"`
 	HTTPAdvertise     string        `help:"URL at which people reach this node. Default: --http-addr with the host name." placeholder:"URL"`
 	MachineAddr       string        `help:"Address for attendance machines (ZKTeco ADMS), such as :8090. It is plain HTTP without a secret: let only the machines reach it. Default: none." placeholder:"HOST:PORT"`
-	MachinesFrom      []string      `help:"With --hosted: networks of the school's attendance machines. Default: none." placeholder:"CIDR"`
+	MachinesFrom      []string      `help:"With --hosted: networks of the attendance machines." placeholder:"CIDR"`
 	Hosted            string        `help:"URL of a school that hadir host runs behind a proxy." placeholder:"URL"`
 	Operator          string        `help:"Whom a hosted school calls: a name and a number." placeholder:"TEXT"`
 	PrivateGateway    bool          `help:"Let a hosted school use a gateway at a private address."`
@@ -68,7 +68,7 @@ type Options struct {
 	AdminPasswordFile string        `help:"File with the password of the first administrator." placeholder:"FILE"`
 	TLSCert           string        `name:"tls-cert" help:"Certificate file for HTTPS (PEM). SIGHUP reads it and its key again." placeholder:"FILE"`
 	TLSKey            string        `name:"tls-key" help:"Key file of the certificate (PEM)." placeholder:"FILE"`
-	TrustedProxies    []string      `help:"Networks of proxies that provide HTTPS, and whose X-Forwarded headers are trusted, separated by commas." placeholder:"CIDR"`
+	TrustedProxies    []string      `help:"Networks of trusted HTTPS proxies, separated by commas." placeholder:"CIDR"`
 	MetricsAllow      []string      `help:"Networks that read /metrics without the token of an administrator, separated by commas. Requests through a proxy always need one." default:"127.0.0.0/8,::1"`
 	StreamPerPerson   uint16        `help:"Maximum number of stream connections of one person to this node." default:"5"`
 	StreamClients     uint16        `help:"Maximum number of stream connections to this node." default:"5000"`
@@ -128,7 +128,7 @@ func (o Options) resolve(hostname string) (*settings, error) {
 		return nil, err
 	}
 	if o.BackupDir != "" && o.Hosted != "" {
-		return nil, &UsageError{"--backup-dir does not work with --hosted: hadir host copies the backups from --data-dir"}
+		return nil, &UsageError{"--backup-dir does not work with --hosted: hadir host copies backups from --data-dir"}
 	}
 	var err error
 	if p.host, err = o.ownHost(hostname); err != nil {

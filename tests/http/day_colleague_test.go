@@ -32,7 +32,8 @@ func TestFrontDeskReadsOnlyTodaysSickReportOfAColleague(t *testing.T) {
 				if r.StatusCode != tt.read || r.doc["text"] == "demam" {
 					t.Errorf("read: status %d, want %d: %s", r.StatusCode, tt.read, r.body)
 				}
-				if r := s.send(teacherID, "PATCH "+path, `{"state":"`+state+`"}`); r.StatusCode != http.StatusForbidden {
+				r = s.send(teacherID, "PATCH "+path, `{"state":"`+state+`"}`)
+				if r.StatusCode != http.StatusForbidden {
 					t.Errorf("%s: status %d, want 403: %s", state, r.StatusCode, r.body)
 				}
 			}

@@ -26,7 +26,8 @@ func (fakeHooks) Status(context.Context) ([]webhook.Status, error) {
 	return []webhook.Status{
 		{Name: "gate", Place: "https://gate.test", Node: "n2", State: "delivering", Seq: 17},
 		{
-			Name: "sms", Place: "https://sms.test", Kinds: []string{"attendance.accepted"}, Node: "n2", State: "waiting", Seq: 12, Lag: 5, Reason: "no answer",
+			Name: "sms", Place: "https://sms.test", Kinds: []string{"attendance.accepted"}, Node: "n2",
+			State: "waiting", Seq: 12, Lag: 5, Reason: "no answer",
 			FailedAt: time.UnixMilli(1_795_388_400_000), FailedSeq: 13,
 		},
 	}, nil
@@ -47,7 +48,8 @@ func TestWebhooks(t *testing.T) {
 		t.Fatalf("webhooks: %s", r.body)
 	}
 	second, _ := items[1].(map[string]any)
-	if got := fmt.Sprintf("%v %v %v %v", second["name"], second["state"], second["lag_events"], second["failed_at"]); got != "sms waiting 5 2026-11-22T23:00:00.000Z" {
+	got := fmt.Sprintf("%v %v %v %v", second["name"], second["state"], second["lag_events"], second["failed_at"])
+	if got != "sms waiting 5 2026-11-22T23:00:00.000Z" {
 		t.Errorf("webhook: %v", second)
 	}
 	for _, who := range []int{aniID, teacherID} {
