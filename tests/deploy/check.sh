@@ -35,7 +35,7 @@ fi
 
 if command -v systemd-analyze >/dev/null; then
 	mkdir "$tmp/units"
-	cp deploy/{systemd,host}/*.{service,timer} "$tmp/units/"
+	cp deploy/systemd/*.service deploy/host/*.{service,timer} "$tmp/units/"
 	sed -i -E 's#^ExecStart=[^ ]*/hadir #ExecStart=/bin/true #; s#/usr/local/bin/hadir#/bin/true#' "$tmp"/units/*
 	systemd-analyze verify "$tmp"/units/*
 	echo "the units of deploy/systemd and deploy/host are valid"
