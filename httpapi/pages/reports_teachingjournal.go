@@ -120,7 +120,7 @@ func journalTabs(tx *access.Scope, sel teaching.Selection, seesAll bool) (tabs [
 	if seesAll {
 		add("", 0, 0)
 	}
-	if tx.Viewer.Role == attendance.Teacher && !tx.Viewer.NonTeaching {
+	if tx.Viewer.Role == attendance.Teacher && tx.HasOwnLessons() {
 		add("", tx.Viewer.ID, 0)
 	}
 	for _, id := range tx.OwnGroups() {
