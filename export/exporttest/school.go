@@ -20,6 +20,8 @@ import (
 // School is a cluster of one node, with the users, groups and check-ins of a school. Its methods
 // may be called concurrently.
 type School struct {
+	Level uint32 // command level of the entries; it may be lowered before the first command
+
 	name  string
 	state *store.State
 	leads atomic.Bool
@@ -49,7 +51,7 @@ func New(dir, name string) (*School, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &School{name: name, state: state, now: Monday}
+	s := &School{Level: attendance.Level, name: name, state: state, now: Monday}
 	s.machine = fsm.New(state, fsm.Options{Halt: func(reason error) { s.halted = reason }})
 	err = state.View(func(tx *store.ReadTx) error {
 		m := tx.Meta()
@@ -121,7 +123,9 @@ func (s *School) Propose(_ context.Context, req cluster.Request) (cluster.Result
 }
 
 func (s *School) apply(commands []attendance.Command) ([]attendance.Outcome, error) {
-	data, err := attendance.EncodeEntry(attendance.Entry{Level: attendance.Level, Salt: attendance.Salt{1}, Cluster: Cluster, ProposedAt: s.now, Commands: commands})
+	data, err := attendance.EncodeEntry(attendance.Entry{
+		Level: s.Level, Salt: attendance.Salt{1}, Cluster: Cluster, ProposedAt: s.now, Commands: commands,
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // format is part of the name of a backup. Raise it when the generator's output changes, so that kept files are ignored.
-const format = 1
+const format = 2
 
 // generator applies the history of a school to a state.
 type generator struct {
@@ -54,6 +54,7 @@ func (s *generator) run(dir string) (err error) {
 	if s.state, err = exporttest.New(dir, "n1"); err != nil {
 		return err
 	}
+	s.state.Level = s.Level
 	params := attendance.DefaultParams()
 	params.Zone, params.KeepYears = s.zone, attendance.MaxKeepYears
 
