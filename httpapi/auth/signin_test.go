@@ -95,13 +95,13 @@ func TestSignInFailsWithDamagedRows(t *testing.T) {
 	}
 }
 
-// The tokens of schooltest resemble those of release 0.4.0, which did not check whether a password is guessable.
+// A session id without marks is from release 0.4.0, which did not check whether a password is guessable.
 func TestUncheckedSessionIsRefusedUnderEachFault(t *testing.T) {
 	t.Parallel()
 	schooltest.EachFault(t, func(base *schooltest.School, inject func(func())) {
 		s := newSchool(base, guessablePassword)
 		r := s.request()
-		r.HTTP.Header.Set("Authorization", "Bearer "+s.Token(1))
+		r.HTTP.Header.Set("Authorization", "Bearer "+s.TokenWithID(1, 1))
 		inject(func() {
 			if _, err := s.auth.Admit(r, &auth.Route{Access: access.SignedIn}); err == nil {
 				s.T.Error("the session was admitted")

@@ -225,6 +225,11 @@ func (s *School) CheckIn(kind attendance.Kind, users ...uint64) {
 func (s *School) Token(user uint64) string {
 	id, err := access.NewSessionID(bytes.NewReader(make([]byte, 8)), access.Marks{})
 	s.Must(err)
+	return s.TokenWithID(user, id)
+}
+
+// TokenWithID is like Token, for a session with the given id.
+func (s *School) TokenWithID(user uint64, id attendance.SessionID) string {
 	return access.Claims{User: user, ID: id, Issued: s.Now(), Expires: attendance.MaxMillis}.Sign(s.secret)
 }
 
