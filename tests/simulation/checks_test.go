@@ -158,6 +158,7 @@ func (w *world) checkErased() (err error) {
 
 func (h *history) loadEvents(tx *store.ReadTx) error {
 	h.events, h.shifted = nil, map[uint64]bool{}
+	h.replacedBy = map[uint64]attendance.Event{}
 	for seq := tx.Meta().FirstSeq; seq <= tx.Meta().Seq; seq++ {
 		e, err := tx.Event(seq)
 		if err != nil {
@@ -165,6 +166,12 @@ func (h *history) loadEvents(tx *store.ReadTx) error {
 		}
 		h.events = append(h.events, e)
 		h.shifted[seq] = tx.WasShifted(e)
+
+		if next, ok := tx.ResolvedBy(seq); ok {
+			if h.replacedBy[seq], err = tx.Event(next); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
 }

@@ -22,6 +22,8 @@ type history struct {
 
 	events  []attendance.Event // of the final state
 	shifted map[uint64]bool    // those that a time correction has replaced
+	// replacedBy maps the seq of a check-in's decision to the event that has decided it again.
+	replacedBy map[uint64]attendance.Event
 }
 
 // request is all attempts under one key.

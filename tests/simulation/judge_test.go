@@ -26,16 +26,31 @@ func (h *history) check() error {
 		}
 	}
 	for key, r := range h.requests {
-		if err := r.check(decided[key], copies[decided[key].Seq]); err != nil {
+		e := decided[key]
+		if err := r.check(e, slices.Concat(copies[e.Seq], h.decisionsAgain(e))); err != nil {
 			return err
 		}
 	}
 	return errors.Join(h.checkWindow(), h.checkTimes(), h.checkRevocations(), h.checkLinearizable())
 }
 
+// decisionsAgain returns the later decisions about a check-in that counted, if it was decided again at its own time.
+// For example, a duplicate becomes a record if a copy of another check-in withdraws the record that it duplicated.
+func (h *history) decisionsAgain(first attendance.Event) (later []attendance.Event) {
+	before, _ := first.Detail.(attendance.Tap)
+	after, _ := h.replacedBy[first.Seq].Detail.(attendance.Tap)
+	if !first.Type.Counts() || after.UserID != before.UserID || after.At != before.At {
+		return nil
+	}
+	for e, ok := h.replacedBy[first.Seq]; ok; e, ok = h.replacedBy[e.Seq] {
+		later = append(later, e)
+	}
+	return later
+}
+
 // check compares the responses to a request with the event under its key, which is zero if there is none, and with the
-// events about its further copies.
-func (r *request) check(e attendance.Event, copies []attendance.Event) error {
+// later events about the same check-in.
+func (r *request) check(e attendance.Event, later []attendance.Event) error {
 	op, promised := r.command.Body.Op(), r.queued || r.answered != 0
 	switch {
 	case op.Quiet():
@@ -45,7 +60,7 @@ func (r *request) check(e attendance.Event, copies []attendance.Event) error {
 	case !promised && !r.uncertain && e.Seq != 0:
 		return fmt.Errorf("%w: %s %s failed for certain, and is event %d", errWrongResponse, op, r.command.Key, e.Seq)
 	}
-	answers := answersOf(e, copies)
+	answers := answersOf(e, later)
 	for _, got := range r.decisions {
 		isGot := func(want attendance.Outcome) bool {
 			return got.Seq == want.Seq && got.Status == want.Status && got.Reason == want.Reason && got.At == want.At
@@ -158,7 +173,7 @@ func TestWrongHistoriesAreFound(t *testing.T) {
 	}
 }
 
-func TestOnlyACopyChangesTheAnswerUnderAKey(t *testing.T) {
+func TestCopyChangesTheAnswerUnderAKey(t *testing.T) {
 	event := func(seq uint64, typ attendance.EventType, tap attendance.Tap) attendance.Event {
 		return attendance.Event{Seq: seq, Type: typ, Detail: tap}
 	}
@@ -177,6 +192,22 @@ func TestOnlyACopyChangesTheAnswerUnderAKey(t *testing.T) {
 		}
 		if err := r.check(first, nil); !errors.Is(err, errWrongResponse) {
 			t.Errorf("%s without copies: %v, want %v", name, err, errWrongResponse)
+		}
+	}
+}
+
+func TestRetryMayGetADecisionAgainAtTheSameTime(t *testing.T) {
+	tap := attendance.Tap{UserID: firstPupil, At: 900}
+	first := attendance.Event{Seq: 1, Type: attendance.TapDuplicate, Detail: tap}
+
+	for at, want := range map[attendance.Millis]error{900: nil, 800: errWrongResponse} {
+		tap.At = at
+		again := attendance.Event{Seq: 2, Type: attendance.TapAccepted, Detail: tap}
+		h := &history{replacedBy: map[uint64]attendance.Event{first.Seq: again}}
+		r := request{command: attendance.Command{Body: attendance.CheckIn{}}, answered: 1}
+		r.decisions = append(r.decisions, again.Outcome(attendance.Record{}))
+		if err := r.check(first, h.decisionsAgain(first)); !errors.Is(err, want) {
+			t.Errorf("decided again at %d: %v, want %v", at, err, want)
 		}
 	}
 }
