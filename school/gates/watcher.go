@@ -119,9 +119,11 @@ func (w *Watcher) changes(
 			if o.GateID != g.ID {
 				continue
 			}
-			isRefuted := g.refutes(o, downtime, w.usage.accepted, now)
+			var isRefuted bool
 			if o.IsIdle {
 				isRefuted, err = g.refutesIdle(tx, o, &w.usage)
+			} else {
+				isRefuted = g.refutes(o, downtime, w.usage.accepted, now)
 			}
 			if err != nil {
 				return nil, err
