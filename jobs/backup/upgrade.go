@@ -45,7 +45,7 @@ func BeforeUpgrade(ctx context.Context, c Config, node string) error {
 		r.Version = c.Version
 		return datadir.WriteMarker(c.DataDir, recordName, r)
 	})
-	// A new node, or one whose state is rebuilt, has no file yet. The start reports a path that is no directory.
+	// A new node, or one whose state is rebuilt, has no file yet. The start itself reports a wrong path.
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) {
 		return nil
 	}

@@ -229,7 +229,7 @@ func addPupils(t *testing.T, admin api.Client, n int) (pupils []uint64) {
 func (p *pc) missNight() {
 	p.t.Helper()
 	p.proc.Kill()
-	// The version stays, so that the start is no upgrade.
+	// The version stays, so that the start does not count as an upgrade.
 	path := filepath.Join(p.dir, "backups.json")
 	var record map[string]any
 	text, err := os.ReadFile(path)

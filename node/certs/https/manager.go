@@ -39,7 +39,7 @@ type Config struct {
 	Proxy string // the URL of a reverse proxy in front of the node; see [domain.Served]
 	// Hosts returns the current names and addresses of this machine. The first is the one shown to users.
 	Hosts func() ([]string, error)
-	// ChecksHost makes the manager report if the school's CA cannot sign the first of Hosts, and there is no domain.
+	// ChecksHost enables an error if no domain is set and the school's CA cannot sign the first of Hosts.
 	ChecksHost bool
 	// Members returns the hosts of the running nodes, and reports whether this node is the leader.
 	Members func() (hosts []string, leads bool)
