@@ -359,6 +359,7 @@ func exampleBodies() []Body {
 		PutClockRun{ClockRun{First: 41, Began: 1_764_000_300_000, After: 1_764_000_000_000, IsStart: true}},
 		PutPhotoPart{NoteID: 12, Size: PhotoPartBytes + 2, Sum: Hash{1}, Part: 1, Data: []byte{1, 2}},
 		PutPhoto{NoteID: 12, Sum: Hash{1}},
+		RemoveUser{UserID: 7},
 	}
 }
 

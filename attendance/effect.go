@@ -66,6 +66,9 @@ func (e Event) Effect(zone Zone) Effect {
 		return Effect{Users: []uint64{d.User.ID}, Days: around(today.Onwards()), Letters: true}
 	case UserUpdated, UserDeactivated, UserErased: // A new role also holds for the past.
 		d, _ := e.Detail.(UserChange)
+		if d.User.Removed { // Her past memberships have ended, so they no longer lead to her groups.
+			return everything
+		}
 		return Effect{Users: []uint64{d.User.ID}, Days: Always(), Letters: true}
 
 	// A change of memberships also affects non-members: a pupil who is only in a club need not attend once the school

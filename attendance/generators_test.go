@@ -99,7 +99,7 @@ func anyUser(t *rapid.T) User {
 	if anyBool(t) {
 		u.PrintedCard = anyText(t)
 	}
-	u.NonTeaching = anyBool(t)
+	u.NonTeaching, u.Removed = anyBool(t), anyBool(t)
 	if anyBool(t) {
 		u.Nickname = anyText(t)
 	}
@@ -417,7 +417,7 @@ func validFact(t *rapid.T) Fact {
 	return f
 }
 
-const lastOp = OpPutPhoto
+const lastOp = OpRemoveUser
 
 func validLines(t *rapid.T) (lines []MachineLine) {
 	for range rapid.IntRange(0, 3).Draw(t, "lines") {
@@ -551,6 +551,8 @@ func validBody(t *rapid.T, op Op) Body {
 		return b
 	case OpEraseUser:
 		return EraseUser{UserID: validID(t)}
+	case OpRemoveUser:
+		return RemoveUser{UserID: validID(t)}
 	case OpListSession:
 		return ListSession(validSession(t))
 	case OpEndSession:

@@ -45,6 +45,7 @@ const (
 	OpPutClockRun      Op = 35
 	OpPutPhotoPart     Op = 36
 	OpPutPhoto         Op = 37
+	OpRemoveUser       Op = 38
 )
 
 // Quiet reports whether the operation produces no event that records its own decision. Nodes propose such operations in
@@ -119,7 +120,7 @@ var opNames = map[Op]string{
 	OpEndSession: "end_session", OpEraseUser: "erase_user", OpPutFact: "put_fact", OpDeleteFact: "delete_fact",
 	OpUpload: "upload", OpDecideLines: "decide_lines", OpPutItem: "put_item", OpPutBatch: "put_batch",
 	OpPutShift: "put_shift", OpPutRoll: "put_roll", OpReplaceSecrets: "replace_secrets", OpPutClockRun: "put_stretch",
-	OpPutPhotoPart: "put_photo_part", OpPutPhoto: "put_photo",
+	OpPutPhotoPart: "put_photo_part", OpPutPhoto: "put_photo", OpRemoveUser: "remove_user",
 }
 
 // Op implements Body.

@@ -196,7 +196,7 @@ func (e Event) DataSubject() uint64 {
 func (u User) Erase(now Millis) User {
 	return User{
 		ID: u.ID, Name: fmt.Sprintf("#%d", u.ID), Role: u.Role, Erased: true, SessionEpoch: u.SessionEpoch + 1,
-		CreatedAt: u.CreatedAt, UpdatedAt: now,
+		Removed: u.Removed, CreatedAt: u.CreatedAt, UpdatedAt: now,
 	}
 }
 

@@ -45,8 +45,12 @@ func (u User) HasNumber(text string) bool {
 }
 
 // Indexed returns all identifiers under which the store indexes the user: [User.Identifiers] and the printed card. The
-// printed card's code is a secret, and must appear only on the card and in the store.
+// printed card's code is a secret, and must appear only on the card and in the store. The identifiers of a removed user
+// are free for others, so she has none here.
 func (u User) Indexed() []Identifier {
+	if u.Removed {
+		return nil
+	}
 	if u.PrintedCard == "" {
 		return u.Identifiers()
 	}

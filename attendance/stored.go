@@ -60,6 +60,7 @@ func DecodeParams(b []byte) (Params, error) { return decode(b, (*Params).canon) 
 //   - 6: version 4, the nickname and NonTeaching.
 //   - 7: version 6 and the last day.
 //   - 8: version 6 and the held last day.
+//   - 9: a removed user: version 6 and Erased.
 //
 // In an event whose personal data was erased (c.erased), the appended fields may all be empty.
 func (u *User) canon(c codec) {
@@ -68,9 +69,11 @@ func (u *User) canon(c codec) {
 	}
 	version := c.layout(
 		hasDetails(), u.Erased, u.PrintedCard != "", u.NonTeaching, u.Nickname != "",
-		u.LastDay != 0, u.HeldLastDay != 0,
+		u.LastDay != 0, u.HeldLastDay != 0, u.Removed,
 	)
-	u.Erased = version == 3
+	if c.r != nil {
+		u.Erased, u.Removed = version == 3, version == removedLayout
+	}
 	c.fields(&u.ID)
 	c.personalFields(&u.Name, &u.Email)
 	c.fields((*uint8)(&u.Role), &u.Active, &u.SessionEpoch, &u.CreatedAt, &u.UpdatedAt)
@@ -98,8 +101,17 @@ func (u *User) canon(c codec) {
 		c.personalFields(&u.PrintedCard, &u.Nickname)
 		c.fields(&u.NonTeaching, (*int32)(&u.HeldLastDay))
 		c.requireExtension(u.HeldLastDay != 0)
+	case removedLayout:
+		c.personalFields(&u.PrintedCard, &u.Nickname)
+		c.fields(&u.NonTeaching, &u.Erased)
 	}
 }
+
+// removedLayout is the version of a removed user.
+const removedLayout = 9
+
+// IsRemovedUser reports whether b encodes a removed user. It reads only the version.
+func IsRemovedUser(b []byte) bool { return len(b) > 0 && b[0] == removedLayout }
 
 // Encode returns the stored form of the user.
 func (u User) Encode() []byte { return encode(u.canon) }

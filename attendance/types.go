@@ -185,6 +185,7 @@ type User struct {
 	Active       bool
 	NonTeaching  bool   // the user has the role Teacher, and enters no lessons: a clerk, or the watchman
 	Erased       bool   // see [User.Erase]
+	Removed      bool   // the person was entered by mistake; see [RemoveUser]
 	SessionEpoch uint64 // sessions signed with a lower epoch are invalid
 	CreatedAt    Millis
 	UpdatedAt    Millis

@@ -132,6 +132,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 	OpListSession:   decoder(func(m *pb.Session) (Body, error) { return ListSession(signInOf(m)), nil }),
 	OpEndSession:    decoder(func(m *pb.Session) (Body, error) { return EndSession(signInOf(m)), nil }),
 	OpEraseUser:     decoder(func(m *pb.EraseUser) (Body, error) { return EraseUser{UserID: m.UserId}, nil }),
+	OpRemoveUser:    decoder(func(m *pb.RemoveUser) (Body, error) { return RemoveUser{UserID: m.UserId}, nil }),
 	OpPutFact: decoder(func(m *pb.PutFact) (Body, error) {
 		f, err := DecodeFact(m.Fact)
 		if err != nil {

@@ -185,7 +185,7 @@ func (r *runner) empty(ctx context.Context, w watermark, h head, term uint64) er
 func (r *runner) seed(ctx context.Context, w watermark, term uint64) error {
 	p := newPlan()
 	_, err := r.cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		for u, err := range tx.AllUsers() {
+		for u, err := range tx.UsersWithRemoved() {
 			if err != nil {
 				return err
 			}

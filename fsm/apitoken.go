@@ -65,6 +65,8 @@ func (a *applier) needsSession() (bool, error) {
 		user = b.UserID
 	case attendance.DeactivateUser:
 		user = b.UserID
+	case attendance.RemoveUser:
+		user = b.UserID
 	case attendance.EndSession:
 		user = b.UserID
 	case attendance.EraseUser:

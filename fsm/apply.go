@@ -214,7 +214,7 @@ func (a *applier) apply() (attendance.Outcome, error) {
 func needsCurrentMemberships(body attendance.Body) bool {
 	switch body.(type) {
 	case attendance.BeginDay, attendance.PutGroup, attendance.Join, attendance.Promote, attendance.UndoPromotion,
-		attendance.PutShift:
+		attendance.PutShift, attendance.RemoveUser:
 		return true
 	}
 	return false
@@ -240,6 +240,8 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.deactivateUser(body)
 	case attendance.EraseUser:
 		return a.eraseUser(body)
+	case attendance.RemoveUser:
+		return a.removeUser(body)
 	case attendance.SetPassword:
 		return a.setPassword(body)
 	case attendance.BumpSessionEpoch:

@@ -82,7 +82,7 @@ func (a *applier) updateLastDays(typ attendance.EventType, change attendance.Det
 // eachPupil calls f with each of the users who is a pupil.
 func (a *applier) eachPupil(users []uint64, f func(attendance.User) error) error {
 	for _, id := range users {
-		u, reason, err := a.changeableUser(id)
+		u, reason, err := a.changeableAccount(id)
 		if err != nil {
 			return err
 		}

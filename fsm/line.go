@@ -158,7 +158,7 @@ func (a *applier) acceptLine(line attendance.MachineLine, shift attendance.Milli
 
 // discardLinesOf removes the lines of a user who is being erased from all bundles. u must still have its PIN.
 func (a *applier) discardLinesOf(u attendance.User) error {
-	if u.MachinePIN == "" {
+	if u.MachinePIN == "" || u.Removed { // The PIN of a removed user may be another person's by now.
 		return nil
 	}
 	pins := []string{u.MachinePIN}

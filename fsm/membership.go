@@ -79,7 +79,18 @@ func (a *applier) decideMemberships(
 	if err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, subject, err)
 	}
-	// Update the member lists in the order of the ids, so that every node appends the same events.
+	if err := a.updateGroups(changes); err != nil {
+		return attendance.Outcome{}, err
+	}
+	if err := a.updateLastDays(typ, detail); err != nil {
+		return attendance.Outcome{}, err
+	}
+	return a.decide(typ, detail)
+}
+
+// updateGroups puts changed memberships into effect. It updates the groups in the order of their ids, so that every
+// node appends the same events.
+func (a *applier) updateGroups(changes []store.Membership) error {
 	groups := make(map[uint64]bool)
 	for _, m := range changes {
 		if !a.IsArchived(m.Group) {
@@ -88,13 +99,10 @@ func (a *applier) decideMemberships(
 	}
 	for _, id := range slices.Sorted(maps.Keys(groups)) {
 		if err := a.updateGroup(id); err != nil {
-			return attendance.Outcome{}, err
+			return err
 		}
 	}
-	if err := a.updateLastDays(typ, detail); err != nil {
-		return attendance.Outcome{}, err
-	}
-	return a.decide(typ, detail)
+	return nil
 }
 
 var maxPeople = map[store.Part]int{store.Member: attendance.MaxGroupMembers, store.Responsible: attendance.MaxGroupTeachers}
@@ -112,7 +120,11 @@ func (a *applier) putMemberships(changes []store.Membership, since attendance.Da
 	future := a.today().Onwards()
 	for _, m := range changes {
 		l := list{m.Group, m.Part}
-		u, exists, err := a.user(m.User)
+		u, _, err := a.user(m.User)
+		if err != nil {
+			return attendance.NoReason, 0, err
+		}
+		mayBelong, err := a.mayBelong(u, m)
 		if err != nil {
 			return attendance.NoReason, 0, err
 		}
@@ -131,7 +143,7 @@ func (a *applier) putMemberships(changes []store.Membership, since attendance.Da
 			growth[l]++
 		}
 		switch {
-		case !exists:
+		case !mayBelong:
 			return attendance.UnknownUser, m.User, nil
 		case belongs && m.Part == store.Responsible && u.Role == attendance.Student:
 			return attendance.NotATeacher, m.User, nil

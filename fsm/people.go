@@ -55,7 +55,7 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 	if b.UserID == 0 {
 		typ = attendance.UserCreated
 	} else {
-		u, reason, err := a.changeableUser(b.UserID)
+		u, reason, err := a.changeableAccount(b.UserID)
 		if err != nil || reason != attendance.NoReason {
 			return a.refuseOrFail(reason, b.UserID, err)
 		}
@@ -116,7 +116,8 @@ func endsSessions(old, u attendance.User, passwordHash string) bool {
 	return old.ID != 0 && (passwordHash != "" || (old.Active && !u.Active))
 }
 
-// saveUser stores a user, updates the number of administrators, and revokes the API tokens that the change ends.
+// saveUser stores a user, updates the numbers of users and administrators, and revokes the API tokens that the change
+// ends.
 func (a *applier) saveUser(u, old attendance.User) error {
 	if endsAPITokens(old, u) {
 		if err := a.revokeAPITokens(u.ID); err != nil {
@@ -129,6 +130,12 @@ func (a *applier) saveUser(u, old attendance.User) error {
 		}
 		if u.IsAdmin() {
 			m.Admins++
+		}
+		if old.Removed {
+			m.Users++
+		}
+		if u.Removed {
+			m.Users--
 		}
 	})
 	return errors.Join(
@@ -205,7 +212,7 @@ func (a *applier) setPassword(b attendance.SetPassword) (attendance.Outcome, err
 
 // endSessions ends the sessions of a user. It also replaces the password if there is a new one.
 func (a *applier) endSessions(typ attendance.EventType, id uint64, passwordHash string) (attendance.Outcome, error) {
-	old, reason, err := a.changeableUser(id)
+	old, reason, err := a.changeableAccount(id)
 	if err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, id, err)
 	}

@@ -85,7 +85,7 @@ func (r *ReadTx) factsOfEvents(user uint64, c listChange) ([]attendance.Fact, er
 }
 
 // FormerMembers returns the users who were members of a group just before an [attendance.ListChange] during p, sorted
-// by id. [Register] determines which groups the day of such a change counts for.
+// by id. [Register] determines which groups the day of such a change counts for. It omits removed users.
 func (r *ReadTx) FormerMembers(group uint64, p attendance.DayRange) (users []uint64) {
 	for k := range r.rows(bucketFormerMembers, keyOnDay(group, p.Since, 0), idLen) {
 		if dayOf(k[idLen:]) >= p.Until {
@@ -93,7 +93,7 @@ func (r *ReadTx) FormerMembers(group uint64, p attendance.DayRange) (users []uin
 		}
 		users = append(users, seqOf(k[idLen+dayLen:]))
 	}
-	return attendance.Union(users, nil)
+	return r.withoutRemoved(attendance.Union(users, nil))
 }
 
 // MembersDuring returns the users who may have an attendance code in a group on any day in p, sorted by id.
@@ -199,6 +199,14 @@ func (g *Register) settle(u attendance.User, f *attendance.JudgeInput) error {
 		return err
 	}
 	for _, changes := range days {
+		counts, err := g.tx.countsChanges(u, f, changes)
+		if err != nil {
+			return err
+		}
+		if !counts {
+			continue
+		}
+
 		day := changes[0].Day
 		around, err := g.factsAround(u, f.Groups, changes)
 		if err != nil {

@@ -2,6 +2,7 @@ package store
 
 import (
 	"math"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 )
@@ -51,7 +52,7 @@ func (r *ReadTx) PromotedUsers(b attendance.Promote) ([]uint64, error) {
 	if err != nil {
 		return nil, err
 	}
-	return attendance.Minus(users, attendance.Union(b.Except, moved)), nil
+	return r.withoutRemoved(attendance.Minus(users, attendance.Union(b.Except, moved))), nil
 }
 
 // promotable returns the members of the class on the day of the promotion, except those who join it on that day. If the
@@ -109,6 +110,7 @@ func (r *ReadTx) ReturningUsers(p attendance.Promotion, level uint32) (users []u
 	if level < attendance.LeaverLevel {
 		return p.Users, nil
 	}
+	p.Users = r.withoutRemoved(slices.Clone(p.Users))
 	class, err := r.AnyGroup(p.From)
 	if err != nil {
 		return nil, err

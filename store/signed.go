@@ -38,21 +38,28 @@ func (t *Turnouts) signedCode(user uint64, a attendance.Absence) (attendance.Cod
 
 // closing returns the last revision of a group's closed month, or the zero value if the month is open. It caches the
 // result.
-func (t *Turnouts) closing(group uint64, month attendance.DayRange) (x attendance.Closing, _ error) {
+func (t *Turnouts) closing(group uint64, month attendance.DayRange) (attendance.Closing, error) {
 	key := during{group, month}
 	if x, ok := t.closings[key]; ok {
 		return x, nil
 	}
 
-	if stored := t.tx.lastClosing(group, month); stored != nil {
-		f, err := decodeFact(stored)
-		if err != nil {
-			return x, err
-		}
-		x, _ = f.Content.(attendance.Closing)
+	x, err := t.tx.lastRevision(group, month)
+	if err == nil {
+		t.closings[key] = x
 	}
-	t.closings[key] = x
-	return x, nil
+	return x, err
+}
+
+// lastRevision returns the last revision of a group's closed month, or the zero value if the month is open.
+func (r *ReadTx) lastRevision(group uint64, month attendance.DayRange) (x attendance.Closing, _ error) {
+	stored := r.lastClosing(group, month)
+	if stored == nil {
+		return x, nil
+	}
+	f, err := decodeFact(stored)
+	x, _ = f.Content.(attendance.Closing)
+	return x, err
 }
 
 // lastClosing returns the stored form of the last revision of a month, or nil.

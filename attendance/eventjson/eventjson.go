@@ -63,7 +63,7 @@ func UserID(e attendance.Event) uint64 {
 	case attendance.Refusal:
 		switch d.Op {
 		case attendance.OpPutUser, attendance.OpDeactivateUser, attendance.OpSetPassword, attendance.OpBumpSessionEpoch,
-			attendance.OpEraseUser:
+			attendance.OpEraseUser, attendance.OpRemoveUser:
 			return d.Subject
 		}
 	}
@@ -237,6 +237,7 @@ func (w *writer) user(u attendance.User) {
 	w.bool("active", u.Active)
 	w.flag("non_teaching", u.NonTeaching)
 	w.flag("erased", u.Erased)
+	w.flag("removed", u.Removed)
 	w.time("created_at", u.CreatedAt)
 	w.time("updated_at", u.UpdatedAt)
 	if u.LastDay != 0 {

@@ -2141,6 +2141,51 @@ func (x *EraseUser) GetUserId() uint64 {
 	return 0
 }
 
+// Since level 20.
+type RemoveUser struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	UserId        uint64                 `protobuf:"varint,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RemoveUser) Reset() {
+	*x = RemoveUser{}
+	mi := &file_attendance_pb_command_proto_msgTypes[26]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RemoveUser) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RemoveUser) ProtoMessage() {}
+
+func (x *RemoveUser) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[26]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RemoveUser.ProtoReflect.Descriptor instead.
+func (*RemoveUser) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{26}
+}
+
+func (x *RemoveUser) GetUserId() uint64 {
+	if x != nil {
+		return x.UserId
+	}
+	return 0
+}
+
 type PutFact struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Fact          []byte                 `protobuf:"bytes,1,opt,name=fact,proto3" json:"fact,omitempty"`
@@ -2150,7 +2195,7 @@ type PutFact struct {
 
 func (x *PutFact) Reset() {
 	*x = PutFact{}
-	mi := &file_attendance_pb_command_proto_msgTypes[26]
+	mi := &file_attendance_pb_command_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2162,7 +2207,7 @@ func (x *PutFact) String() string {
 func (*PutFact) ProtoMessage() {}
 
 func (x *PutFact) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[26]
+	mi := &file_attendance_pb_command_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2175,7 +2220,7 @@ func (x *PutFact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutFact.ProtoReflect.Descriptor instead.
 func (*PutFact) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{26}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *PutFact) GetFact() []byte {
@@ -2197,7 +2242,7 @@ type DeleteFact struct {
 
 func (x *DeleteFact) Reset() {
 	*x = DeleteFact{}
-	mi := &file_attendance_pb_command_proto_msgTypes[27]
+	mi := &file_attendance_pb_command_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2209,7 +2254,7 @@ func (x *DeleteFact) String() string {
 func (*DeleteFact) ProtoMessage() {}
 
 func (x *DeleteFact) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[27]
+	mi := &file_attendance_pb_command_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2222,7 +2267,7 @@ func (x *DeleteFact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteFact.ProtoReflect.Descriptor instead.
 func (*DeleteFact) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{27}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *DeleteFact) GetKind() uint32 {
@@ -2264,7 +2309,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_attendance_pb_command_proto_msgTypes[28]
+	mi := &file_attendance_pb_command_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2276,7 +2321,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[28]
+	mi := &file_attendance_pb_command_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2289,7 +2334,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{28}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Line) GetPin() string {
@@ -2327,7 +2372,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_attendance_pb_command_proto_msgTypes[29]
+	mi := &file_attendance_pb_command_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2339,7 +2384,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[29]
+	mi := &file_attendance_pb_command_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2352,7 +2397,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{29}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Upload) GetLines() []*Line {
@@ -2409,7 +2454,7 @@ type DecideLines struct {
 
 func (x *DecideLines) Reset() {
 	*x = DecideLines{}
-	mi := &file_attendance_pb_command_proto_msgTypes[30]
+	mi := &file_attendance_pb_command_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2421,7 +2466,7 @@ func (x *DecideLines) String() string {
 func (*DecideLines) ProtoMessage() {}
 
 func (x *DecideLines) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[30]
+	mi := &file_attendance_pb_command_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2434,7 +2479,7 @@ func (x *DecideLines) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideLines.ProtoReflect.Descriptor instead.
 func (*DecideLines) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{30}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *DecideLines) GetMachineId() uint64 {
@@ -2477,7 +2522,7 @@ type PutItem struct {
 
 func (x *PutItem) Reset() {
 	*x = PutItem{}
-	mi := &file_attendance_pb_command_proto_msgTypes[31]
+	mi := &file_attendance_pb_command_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2489,7 +2534,7 @@ func (x *PutItem) String() string {
 func (*PutItem) ProtoMessage() {}
 
 func (x *PutItem) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[31]
+	mi := &file_attendance_pb_command_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2502,7 +2547,7 @@ func (x *PutItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutItem.ProtoReflect.Descriptor instead.
 func (*PutItem) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{31}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *PutItem) GetName() string {
@@ -2546,7 +2591,7 @@ type PutBatch struct {
 
 func (x *PutBatch) Reset() {
 	*x = PutBatch{}
-	mi := &file_attendance_pb_command_proto_msgTypes[32]
+	mi := &file_attendance_pb_command_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2558,7 +2603,7 @@ func (x *PutBatch) String() string {
 func (*PutBatch) ProtoMessage() {}
 
 func (x *PutBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[32]
+	mi := &file_attendance_pb_command_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2571,7 +2616,7 @@ func (x *PutBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBatch.ProtoReflect.Descriptor instead.
 func (*PutBatch) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{32}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *PutBatch) GetNote() []byte {
@@ -2623,7 +2668,7 @@ type PutShift struct {
 
 func (x *PutShift) Reset() {
 	*x = PutShift{}
-	mi := &file_attendance_pb_command_proto_msgTypes[33]
+	mi := &file_attendance_pb_command_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2635,7 +2680,7 @@ func (x *PutShift) String() string {
 func (*PutShift) ProtoMessage() {}
 
 func (x *PutShift) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[33]
+	mi := &file_attendance_pb_command_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2648,7 +2693,7 @@ func (x *PutShift) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutShift.ProtoReflect.Descriptor instead.
 func (*PutShift) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{33}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *PutShift) GetFirstSeq() uint64 {
@@ -2706,7 +2751,7 @@ type PutStretch struct {
 
 func (x *PutStretch) Reset() {
 	*x = PutStretch{}
-	mi := &file_attendance_pb_command_proto_msgTypes[34]
+	mi := &file_attendance_pb_command_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2718,7 +2763,7 @@ func (x *PutStretch) String() string {
 func (*PutStretch) ProtoMessage() {}
 
 func (x *PutStretch) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[34]
+	mi := &file_attendance_pb_command_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2731,7 +2776,7 @@ func (x *PutStretch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutStretch.ProtoReflect.Descriptor instead.
 func (*PutStretch) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{34}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *PutStretch) GetFirstSeq() uint64 {
@@ -2778,7 +2823,7 @@ type PutRoll struct {
 
 func (x *PutRoll) Reset() {
 	*x = PutRoll{}
-	mi := &file_attendance_pb_command_proto_msgTypes[35]
+	mi := &file_attendance_pb_command_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2790,7 +2835,7 @@ func (x *PutRoll) String() string {
 func (*PutRoll) ProtoMessage() {}
 
 func (x *PutRoll) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[35]
+	mi := &file_attendance_pb_command_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2803,7 +2848,7 @@ func (x *PutRoll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutRoll.ProtoReflect.Descriptor instead.
 func (*PutRoll) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{35}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *PutRoll) GetRoll() []byte {
@@ -2825,7 +2870,7 @@ type ReplaceSecrets struct {
 
 func (x *ReplaceSecrets) Reset() {
 	*x = ReplaceSecrets{}
-	mi := &file_attendance_pb_command_proto_msgTypes[36]
+	mi := &file_attendance_pb_command_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2837,7 +2882,7 @@ func (x *ReplaceSecrets) String() string {
 func (*ReplaceSecrets) ProtoMessage() {}
 
 func (x *ReplaceSecrets) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[36]
+	mi := &file_attendance_pb_command_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2850,7 +2895,7 @@ func (x *ReplaceSecrets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceSecrets.ProtoReflect.Descriptor instead.
 func (*ReplaceSecrets) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{36}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *ReplaceSecrets) GetGroupId() uint64 {
@@ -2894,7 +2939,7 @@ type PutPhotoPart struct {
 
 func (x *PutPhotoPart) Reset() {
 	*x = PutPhotoPart{}
-	mi := &file_attendance_pb_command_proto_msgTypes[37]
+	mi := &file_attendance_pb_command_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2906,7 +2951,7 @@ func (x *PutPhotoPart) String() string {
 func (*PutPhotoPart) ProtoMessage() {}
 
 func (x *PutPhotoPart) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[37]
+	mi := &file_attendance_pb_command_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2919,7 +2964,7 @@ func (x *PutPhotoPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutPhotoPart.ProtoReflect.Descriptor instead.
 func (*PutPhotoPart) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{37}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *PutPhotoPart) GetNoteId() uint64 {
@@ -2968,7 +3013,7 @@ type PutPhoto struct {
 
 func (x *PutPhoto) Reset() {
 	*x = PutPhoto{}
-	mi := &file_attendance_pb_command_proto_msgTypes[38]
+	mi := &file_attendance_pb_command_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2980,7 +3025,7 @@ func (x *PutPhoto) String() string {
 func (*PutPhoto) ProtoMessage() {}
 
 func (x *PutPhoto) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[38]
+	mi := &file_attendance_pb_command_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2993,7 +3038,7 @@ func (x *PutPhoto) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutPhoto.ProtoReflect.Descriptor instead.
 func (*PutPhoto) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{38}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *PutPhoto) GetNoteId() uint64 {
@@ -3201,6 +3246,9 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"expires_ms\x18\x06 \x01(\x03R\texpiresMs\x12\x16\n" +
 	"\x06device\x18\a \x01(\tR\x06device\"$\n" +
 	"\tEraseUser\x12\x17\n" +
+	"\auser_id\x18\x01 \x01(\x04R\x06userId\"%\n" +
+	"\n" +
+	"RemoveUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\"\x1d\n" +
 	"\aPutFact\x12\x12\n" +
 	"\x04fact\x18\x01 \x01(\fR\x04fact\"X\n" +
@@ -3321,7 +3369,7 @@ func file_attendance_pb_command_proto_rawDescGZIP() []byte {
 }
 
 var file_attendance_pb_command_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 39)
+var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 40)
 var file_attendance_pb_command_proto_goTypes = []any{
 	(Op)(0),                  // 0: hadir.v1.Op
 	(*Entry)(nil),            // 1: hadir.v1.Entry
@@ -3350,25 +3398,26 @@ var file_attendance_pb_command_proto_goTypes = []any{
 	(*BeginDay)(nil),         // 24: hadir.v1.BeginDay
 	(*Session)(nil),          // 25: hadir.v1.Session
 	(*EraseUser)(nil),        // 26: hadir.v1.EraseUser
-	(*PutFact)(nil),          // 27: hadir.v1.PutFact
-	(*DeleteFact)(nil),       // 28: hadir.v1.DeleteFact
-	(*Line)(nil),             // 29: hadir.v1.Line
-	(*Upload)(nil),           // 30: hadir.v1.Upload
-	(*DecideLines)(nil),      // 31: hadir.v1.DecideLines
-	(*PutItem)(nil),          // 32: hadir.v1.PutItem
-	(*PutBatch)(nil),         // 33: hadir.v1.PutBatch
-	(*PutShift)(nil),         // 34: hadir.v1.PutShift
-	(*PutStretch)(nil),       // 35: hadir.v1.PutStretch
-	(*PutRoll)(nil),          // 36: hadir.v1.PutRoll
-	(*ReplaceSecrets)(nil),   // 37: hadir.v1.ReplaceSecrets
-	(*PutPhotoPart)(nil),     // 38: hadir.v1.PutPhotoPart
-	(*PutPhoto)(nil),         // 39: hadir.v1.PutPhoto
+	(*RemoveUser)(nil),       // 27: hadir.v1.RemoveUser
+	(*PutFact)(nil),          // 28: hadir.v1.PutFact
+	(*DeleteFact)(nil),       // 29: hadir.v1.DeleteFact
+	(*Line)(nil),             // 30: hadir.v1.Line
+	(*Upload)(nil),           // 31: hadir.v1.Upload
+	(*DecideLines)(nil),      // 32: hadir.v1.DecideLines
+	(*PutItem)(nil),          // 33: hadir.v1.PutItem
+	(*PutBatch)(nil),         // 34: hadir.v1.PutBatch
+	(*PutShift)(nil),         // 35: hadir.v1.PutShift
+	(*PutStretch)(nil),       // 36: hadir.v1.PutStretch
+	(*PutRoll)(nil),          // 37: hadir.v1.PutRoll
+	(*ReplaceSecrets)(nil),   // 38: hadir.v1.ReplaceSecrets
+	(*PutPhotoPart)(nil),     // 39: hadir.v1.PutPhotoPart
+	(*PutPhoto)(nil),         // 40: hadir.v1.PutPhoto
 }
 var file_attendance_pb_command_proto_depIdxs = []int32{
 	2,  // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
 	0,  // 1: hadir.v1.Command.op:type_name -> hadir.v1.Op
-	29, // 2: hadir.v1.Upload.lines:type_name -> hadir.v1.Line
-	29, // 3: hadir.v1.DecideLines.lines:type_name -> hadir.v1.Line
+	30, // 2: hadir.v1.Upload.lines:type_name -> hadir.v1.Line
+	30, // 3: hadir.v1.DecideLines.lines:type_name -> hadir.v1.Line
 	4,  // [4:4] is the sub-list for method output_type
 	4,  // [4:4] is the sub-list for method input_type
 	4,  // [4:4] is the sub-list for extension type_name
@@ -3388,7 +3437,7 @@ func file_attendance_pb_command_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_attendance_pb_command_proto_rawDesc), len(file_attendance_pb_command_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   39,
+			NumMessages:   40,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

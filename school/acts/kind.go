@@ -102,7 +102,7 @@ func kindOfOp(op attendance.Op) Kind {
 		return Attendance
 	case attendance.OpPutUser, attendance.OpDeactivateUser, attendance.OpEraseUser, attendance.OpSetPassword,
 		attendance.OpPutGroup, attendance.OpDeleteGroup, attendance.OpJoin, attendance.OpPromote,
-		attendance.OpUndoPromotion:
+		attendance.OpUndoPromotion, attendance.OpRemoveUser:
 		return People
 	default:
 		return Changes

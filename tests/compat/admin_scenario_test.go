@@ -155,3 +155,14 @@ func (w *writer) lastDays() {
 	w.now += 3 * attendance.DayMillis
 	w.mustDo(admin, "", attendance.BeginDay{})
 }
+
+// removals covers a removal, the reuse of the removed user's address, and her erasure.
+func (w *writer) removals() {
+	pupil := put("Ganda", "ganda@sekolah.example", attendance.Student, true)
+	id := w.mustDo(admin, "", pupil).ID
+	w.mustDo(admin, "", attendance.PutGroup{Name: "Salah", Kind: attendance.Class, AddMembers: []uint64{id}})
+	w.mustDo(admin, "", attendance.RemoveUser{UserID: id})
+	w.mustReject(admin, "", attendance.PutUser{UserID: id, Active: new(true)}, attendance.UnknownUser)
+	w.mustDo(admin, "", pupil)
+	w.mustDo(admin, "", attendance.EraseUser{UserID: id})
+}

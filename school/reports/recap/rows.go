@@ -99,6 +99,8 @@ func (r reader) lists(person *store.Judged, group uint64, closed attendance.Clos
 	stay, calendar := person.Facts.Groups[group], classlist.CalendarOf(&person.Facts)
 	line, isSigned := closed.Line(person.User.ID)
 	switch {
+	case person.User.Removed && !isSigned:
+		return false
 	// The revision lists the person without any school day, so the row stays.
 	case isSigned && !slices.ContainsFunc(line.Days, IsSchoolDay):
 		return true
