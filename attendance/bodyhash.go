@@ -61,8 +61,11 @@ func (b Resolve) canon(c codec) {
 	}
 }
 
-// lastDayTag precedes a last day in the hash of a [PutUser]. No identifier has this kind.
-const lastDayTag = 256
+// These tags precede the days in the hash of a [PutUser]. No identifier has such a kind.
+const (
+	lastDayTag     = 256
+	activeSinceTag = 257
+)
 
 func (b PutUser) canon(c codec) {
 	c.fields(&b.UserID, &b.Name, &b.Email, (*uint8)(&b.Role))
@@ -81,6 +84,10 @@ func (b PutUser) canon(c codec) {
 	if b.LastDay != nil {
 		c.w.Uint(lastDayTag)
 		c.fields((*int32)(b.LastDay))
+	}
+	if b.ActiveSince != 0 {
+		c.w.Uint(activeSinceTag)
+		c.fields((*int32)(&b.ActiveSince))
 	}
 	if b.Nickname != nil {
 		c.w.Uint(0) // No identifier has kind 0, so a nickname cannot hash like an identifier.

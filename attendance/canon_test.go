@@ -447,7 +447,7 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 					f.SetBool(true)
 				case reflect.Uint8, reflect.Uint64:
 					f.SetUint(1)
-				case reflect.Int64:
+				case reflect.Int32, reflect.Int64:
 					f.SetInt(1)
 				case reflect.String:
 					f.SetString("1")

@@ -65,12 +65,14 @@ type PutUser struct {
 	Identifiers  []Identifier // identifiers to set, sorted by kind; an empty value removes one
 	NonTeaching  *bool        // staff who enter no lessons; cleared for any role other than Teacher
 	Nickname     *string      // "" removes it
-	// LastDay plans the end of an active account, and 0 cancels that.
+	// LastDay plans the end of an active account, and 0 cancels that. With a deactivation, it is the day to hold.
 	LastDay *Day
+	// ActiveSince backdates an activation: the account counts as active on this day and all later days. 0 for today.
+	ActiveSince Day
 }
 
 // IsNew implements [NewBody].
-func (b PutUser) IsNew() bool { return b.LastDay != nil }
+func (b PutUser) IsNew() bool { return b.LastDay != nil || b.ActiveSince != 0 }
 
 // SetIdentifier adds the change of an identifier to the command. An empty value removes the identifier.
 func (b *PutUser) SetIdentifier(id Identifier) {
@@ -93,6 +95,8 @@ func (b PutUser) Apply(u User) User {
 	}
 	if b.LastDay != nil && u.Active {
 		u.LastDay = *b.LastDay
+	} else if b.IsDeparture() {
+		u.HeldLastDay = *b.LastDay
 	}
 	if b.NonTeaching != nil {
 		u.NonTeaching = *b.NonTeaching
@@ -113,6 +117,9 @@ func (b PutUser) Apply(u User) User {
 	return u
 }
 
+// IsDeparture reports whether the command deactivates the user, and replaces the planned last day at the same time.
+func (b PutUser) IsDeparture() bool { return b.LastDay != nil && b.Active != nil && !*b.Active }
+
 // IsEmpty reports whether the command sets nothing.
 func (b PutUser) IsEmpty() bool {
 	return b.Name == "" && b.Email == "" && b.Role == 0 && b.Active == nil && b.PasswordHash == "" && !b.extended()
@@ -120,7 +127,8 @@ func (b PutUser) IsEmpty() bool {
 
 // extended reports whether the command sets a field that the first release lacked.
 func (b PutUser) extended() bool {
-	return b.Sex != 0 || len(b.Identifiers) > 0 || b.NonTeaching != nil || b.Nickname != nil || b.LastDay != nil
+	return b.Sex != 0 || len(b.Identifiers) > 0 || b.NonTeaching != nil || b.Nickname != nil ||
+		b.LastDay != nil || b.ActiveSince != 0
 }
 
 // EarlierLeaversItem is the name of the [Item] that lists, as JSON, the ids of the users who may have left below
@@ -170,6 +178,10 @@ func (b PutUser) check() error {
 		return invalid.New("sex", invalid.Unknown)
 	case b.LastDay != nil && (*b.LastDay < 0 || *b.LastDay >= Forever):
 		return invalid.New("last_day", invalid.OutOfRange)
+	case b.ActiveSince < 0 || b.ActiveSince >= Forever:
+		return invalid.New("since", invalid.OutOfRange)
+	case b.ActiveSince != 0 && (b.Active == nil || !*b.Active):
+		return invalid.New("since", invalid.Requires, "active")
 	}
 	for i, id := range b.Identifiers {
 		// Email to PrintedCard are the kinds that a user can have.

@@ -41,6 +41,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 		b := PutUser{
 			UserID: m.UserId, Name: m.Name, Email: m.Email, Role: Role(m.Role), PasswordHash: m.PasswordHash,
 			Sex: Sex(m.Sex), NonTeaching: m.NonTeaching, Nickname: m.Nickname, LastDay: (*Day)(m.LastDay),
+			ActiveSince: Day(m.ActiveSince),
 		}
 		for i, kind := range m.IdentifierKinds {
 			b.Identifiers = append(b.Identifiers, Identifier{IdentifierKind(kind), m.IdentifierValues[i]})
@@ -252,6 +253,7 @@ func (b PutUser) wire() message {
 		UserId: b.UserID, Name: b.Name, Email: b.Email, Role: uint32(b.Role), PasswordHash: b.PasswordHash,
 		Active: b.Active != nil && *b.Active, KeepActive: b.Active == nil, Sex: uint32(b.Sex),
 		NonTeaching: b.NonTeaching, Nickname: b.Nickname, LastDay: (*int32)(b.LastDay),
+		ActiveSince: int32(b.ActiveSince),
 	}
 	for _, id := range b.Identifiers {
 		m.IdentifierKinds = append(m.IdentifierKinds, byte(id.Kind))

@@ -10,7 +10,7 @@ import (
 
 // An account with a last day is active up to that day. Every decision sees that by the replicated clock; see
 // [store.ReadTx.User]. This file stores the change with an event, for the exports and the caches. It also sets and
-// cancels the last days that follow from a pupil's classes.
+// cancels the last days that follow from a pupil's classes, and backdates a return.
 
 // settleAccounts calls settleAccount for all users.
 func (a *applier) settleAccounts() error {
@@ -57,6 +57,31 @@ func (a *applier) saveLastDay(old attendance.User, day attendance.Day) error {
 	}
 	_, err := a.appendEvent("", typ, attendance.UserChange{User: u})
 	return err
+}
+
+// backdateReturn deletes the inactive days of the active user u from the day since on. It does nothing if since is 0.
+func (a *applier) backdateReturn(u attendance.User, since attendance.Day) error {
+	if since == 0 {
+		return nil
+	}
+	inactive, err := a.InactiveDays(u)
+	if err != nil {
+		return err
+	}
+	regained := inactive.Within(since.Onwards())
+	if len(regained) == 0 {
+		return nil
+	}
+
+	// The list changes of those days say that the user had no groups before the activation.
+	all, err := a.MembershipsOf(u.ID)
+	if err != nil {
+		return err
+	}
+	if err := a.overruleListChanges(all, regained[0].Since); err != nil {
+		return err
+	}
+	return a.PutInactiveDays(u.ID, inactive.Without(since.Onwards()))
 }
 
 // updateLastDays updates the last days of the pupils whose classes the command has just changed. change is the detail

@@ -85,6 +85,31 @@ func TestReturnRevivesNoSessionAndKeepsTheGap(t *testing.T) {
 	}
 }
 
+func TestBackdatedReturnEndsTheGapOnItsDay(t *testing.T) {
+	c := newGate(t)
+	last := c.localDay()
+	c.done(lastDay(2, last))
+	c.now += 5 * attendance.DayMillis
+
+	c.done(attendance.PutUser{UserID: 2, Active: new(true), ActiveSince: last + 2})
+	u := c.user(2)
+	days := query(c, func(r *store.ReadTx) (attendance.DaySet, error) { return r.InactiveDays(u) })
+	if len(days) != 1 || days[0] != (last + 1).Only() {
+		t.Errorf("inactive on %v", days)
+	}
+}
+
+func TestDepartureDropsThePlannedLastDay(t *testing.T) {
+	c := newGate(t)
+	c.done(lastDay(2, c.localDay()+5))
+	seq := c.meta().Seq
+
+	c.done(attendance.PutUser{UserID: 2, Active: new(false), LastDay: new(attendance.Day)})
+	c.wantEventsAfter(seq, "user.deactivated")
+	c.done(attendance.PutUser{UserID: 2, Active: new(true)})
+	c.wantAccount(2, true, 0)
+}
+
 func TestClockSetBackRestoresAPlannedLastDay(t *testing.T) {
 	c := newGate(t)
 	last := c.localDay() + 5

@@ -28,14 +28,20 @@ func (a *applier) storeMemberships(changes []store.Membership, since attendance.
 	case since == today || since == undated:
 		err = a.recordMemberships(changes, since == today)
 	default:
-		for _, m := range changes {
-			if m.Part == store.Member {
-				err = errors.Join(err, a.OverruleListChanges(m, since))
-			}
-		}
+		err = a.overruleListChanges(changes, since)
 	}
 	for _, m := range changes {
 		err = errors.Join(err, a.PutMembership(m))
+	}
+	return err
+}
+
+// overruleListChanges rewrites the records from the day since on, so that they agree with the memberships.
+func (a *applier) overruleListChanges(memberships []store.Membership, since attendance.Day) (err error) {
+	for _, m := range memberships {
+		if m.Part == store.Member {
+			err = errors.Join(err, a.OverruleListChanges(m, since))
+		}
 	}
 	return err
 }

@@ -99,8 +99,11 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 	if err := a.saveUser(u, old); err != nil {
 		return attendance.Outcome{}, err
 	}
-	if err := a.savePassword(u, b.PasswordHash); err != nil {
+	if err := errors.Join(a.backdateReturn(u, b.ActiveSince), a.savePassword(u, b.PasswordHash)); err != nil {
 		return attendance.Outcome{}, err
+	}
+	if b.IsDeparture() && old.Active {
+		typ = attendance.UserDeactivated
 	}
 	out, err := a.decide(typ, attendance.UserChange{User: u})
 	if err == nil {

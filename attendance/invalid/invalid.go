@@ -91,18 +91,20 @@ const (
 
 // Codes about users and groups.
 const (
-	Email      Code = "email"
-	NotWord    Code = "not_word"
-	NotCard    Code = "not_card"
-	Masked     Code = "masked"
-	Common     Code = "common"
-	Taken      Code = "taken"
-	NoUser     Code = "no_user" // id
-	Student    Code = "student" // id
-	Teaches    Code = "teaches"
-	LastAdmin  Code = "last_admin"
-	NewGroup   Code = "new_group"
-	ManyGroups Code = "many_groups" // name
+	Email         Code = "email"
+	NotWord       Code = "not_word"
+	NotCard       Code = "not_card"
+	Masked        Code = "masked"
+	Common        Code = "common"
+	Taken         Code = "taken"
+	NoUser        Code = "no_user" // id
+	Student       Code = "student" // id
+	Teaches       Code = "teaches"
+	LastAdmin     Code = "last_admin"
+	NewGroup      Code = "new_group"
+	ManyGroups    Code = "many_groups"     // name
+	ClassExists   Code = "class_exists"    // name
+	InClosedMonth Code = "in_closed_month" // the last such month
 )
 
 // Codes about schedules.
@@ -348,6 +350,9 @@ var texts = map[Code]string{
 	Teaches:    "cannot be student while the person is responsible for a group",
 	NewGroup:   "is only for an existing group",
 	ManyGroups: "names the group %q, of which there are several",
+
+	ClassExists:   "is the name of the class %q",
+	InClosedMonth: "must be after the closed month %v",
 
 	NotYet: "is in the future: correct an arrival after it has happened",
 

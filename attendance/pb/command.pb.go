@@ -645,6 +645,7 @@ type PutUser struct {
 	Nickname    *string `protobuf:"bytes,12,opt,name=nickname,proto3,oneof" json:"nickname,omitempty"` // empty removes
 	// Since level 20:
 	LastDay       *int32 `protobuf:"varint,13,opt,name=last_day,json=lastDay,proto3,oneof" json:"last_day,omitempty"` // 0 cancels
+	ActiveSince   int32  `protobuf:"varint,14,opt,name=active_since,json=activeSince,proto3" json:"active_since,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -766,6 +767,13 @@ func (x *PutUser) GetNickname() string {
 func (x *PutUser) GetLastDay() int32 {
 	if x != nil && x.LastDay != nil {
 		return *x.LastDay
+	}
+	return 0
+}
+
+func (x *PutUser) GetActiveSince() int32 {
+	if x != nil {
+		return x.ActiveSince
 	}
 	return 0
 }
@@ -3121,7 +3129,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"bySchedule\x12\x1b\n" +
 	"\tcard_kind\x18\x18 \x01(\rR\bcardKind\x12!\n" +
 	"\ffrom_outside\x18\x19 \x01(\bR\vfromOutside\x12\x19\n" +
-	"\bin_doubt\x18\x1a \x01(\bR\ainDoubt\"\xbc\x03\n" +
+	"\bin_doubt\x18\x1a \x01(\bR\ainDoubt\"\xdf\x03\n" +
 	"\aPutUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -3137,7 +3145,8 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	" \x03(\tR\x10identifierValues\x12&\n" +
 	"\fnon_teaching\x18\v \x01(\bH\x00R\vnonTeaching\x88\x01\x01\x12\x1f\n" +
 	"\bnickname\x18\f \x01(\tH\x01R\bnickname\x88\x01\x01\x12\x1e\n" +
-	"\blast_day\x18\r \x01(\x05H\x02R\alastDay\x88\x01\x01B\x0f\n" +
+	"\blast_day\x18\r \x01(\x05H\x02R\alastDay\x88\x01\x01\x12!\n" +
+	"\factive_since\x18\x0e \x01(\x05R\vactiveSinceB\x0f\n" +
 	"\r_non_teachingB\v\n" +
 	"\t_nicknameB\v\n" +
 	"\t_last_day\")\n" +

@@ -94,7 +94,7 @@ func deactivate(r *request, in *form, id uint64) (next, error) {
 // readmit activates a user, who rejoins the selected groups.
 func readmit(r *request, in *form, id uint64) (_ next, err error) {
 	back := people.Return{User: id, Groups: in.pickedIDs()}
-	if len(back.Groups) > 0 {
+	if len(back.Groups) > 0 || in.text("since") != "" {
 		if back.Since, err = readDay(in.values, "since"); err != nil {
 			return nil, err
 		}

@@ -35,6 +35,8 @@ type Person struct {
 
 	// before contains the stored memberships, and after the memberships with the draft's changes.
 	before, after map[store.Part]daysByGroup
+	// regained contains the inactive days that become active.
+	regained attendance.DaySet
 }
 
 // NewDraft returns a draft without changes.
@@ -90,6 +92,25 @@ func (d *Draft) add(u attendance.User, asMember, asTeacher daysByGroup) *Person 
 	}
 	d.people = append(d.people, p)
 	return p
+}
+
+// Activate makes a user's account active from a day on, as [attendance.PutUser] does with ActiveSince.
+func (d *Draft) Activate(user uint64, since attendance.Day) error {
+	p, err := d.Person(user)
+	if err != nil {
+		return err
+	}
+	inactive, err := d.tx.InactiveDays(p.user)
+	if err != nil {
+		return err
+	}
+
+	// On an inactive day, the person has counted in no group.
+	p.regained = inactive.Within(since.Onwards())
+	for group, days := range p.before[store.Member] {
+		p.before[store.Member][group] = minus(days, p.regained)
+	}
+	return nil
 }
 
 // Join sets the person's days in a group from stay.Since on, as [attendance.Join] does. A group that is not stored yet

@@ -175,6 +175,8 @@ func (d *Draft) compareDays(p *Person, changed map[report]bool) (PastDays, error
 	if err != nil {
 		return PastDays{}, err
 	}
+	inactive = minus(inactive, p.regained)
+
 	// Collect the past days on which the person is active, and gains or loses a group.
 	var all attendance.DaySet
 	for group := range p.after[store.Member] {

@@ -12,9 +12,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file takes people out of groups or out of the school, and lets them return. Memberships change through the
-// command attendance.Join. A Join with an empty range of days ends the membership from that day on. Each kind of change
-// has a method draft, with which CheckPast finds out whether the change would alter past days.
+// This file takes people out of groups or out of the school. Memberships change through the command attendance.Join. A
+// Join with an empty range of days ends the membership from that day on. Each kind of change has a method draft,
+// with which CheckPast finds out whether the change would alter past days.
 
 // Removal takes members out of a group from a day on.
 type Removal struct {
@@ -124,13 +124,14 @@ func depart(ctx context.Context, c *access.Caller, key string, x Departure) (isD
 	if err := joinAll(ctx, c, key, joins); err != nil {
 		return false, err
 	}
-	if u.Active && u.LastDay != 0 { // Otherwise a return would restore the day that this departure replaces.
-		cancel := attendance.PutUser{UserID: x.User, LastDay: new(attendance.Day)}
-		if _, err := c.Change(ctx, key+".plan", cancel); err != nil {
-			return false, partly(key, err)
-		}
+	if !u.Active {
+		return true, nil
 	}
-	err := DeactivateUser(ctx, c, key, x.User)
+	var end attendance.Body = attendance.DeactivateUser{UserID: x.User}
+	if u.LastDay != 0 { // Otherwise a return would restore the day that this departure replaces.
+		end = attendance.PutUser{UserID: x.User, Active: new(false), LastDay: new(attendance.Day)}
+	}
+	_, err := c.Change(ctx, key, end)
 	if err != nil && len(joins) > 0 {
 		return false, partly(key, err)
 	}
@@ -240,75 +241,4 @@ func AbsentSince(s *access.Scope, user uint64) (since attendance.Day, _ error) {
 		}
 	}
 	return since, nil
-}
-
-// Return is a deactivated person who comes back, and rejoins some groups from a day on.
-type Return struct {
-	User   uint64
-	Groups []uint64
-	Since  attendance.Day
-}
-
-func (r Return) joins() (all []attendance.Join) {
-	for i, group := range r.Groups {
-		all = append(all, attendance.Join{
-			GroupID: group, Users: []uint64{r.User}, DayRange: r.Since.Onwards(),
-			KeepsClasses: i > 0, // Otherwise it would undo the earlier joins.
-		})
-	}
-	return all
-}
-
-func (r Return) draft(_ *access.Scope, d *classlist.Draft) error {
-	return classlist.Apply(d, r.joins()...)
-}
-
-// Readmit stores a return, and activates the user. After an error, a call with the same key continues.
-func Readmit(ctx context.Context, c *access.Caller, key string, r Return) error {
-	if err := CheckPast(ctx, c, key, r); err != nil {
-		return err
-	}
-
-	if err := c.Find(ctx, func(s *access.Scope) error { return s.Need(r.User) }); err != nil {
-		return problem.NotDone(key, err)
-	}
-
-	if err := joinAll(ctx, c, key, r.joins()); err != nil {
-		return err
-	}
-	_, err := ChangeUser(ctx, c, key, attendance.PutUser{UserID: r.User, Active: new(true)})
-	if err != nil && len(r.Groups) > 0 {
-		return partly(key, err)
-	}
-	return err
-}
-
-// FormerGroups returns the groups that a user has left most recently, so that a returning user can rejoin them. It
-// returns nil if a membership continues beyond today. It omits a deleted group, and a class that has been promoted
-// since, because that class now consists of other pupils.
-func FormerGroups(s *access.Scope, user uint64) (groups []attendance.Group, _ error) {
-	all, err := Memberships(s.ReadTx, user)
-	if err != nil {
-		return nil, err
-	}
-	promotions, err := s.Promotions()
-	if err != nil {
-		return nil, err
-	}
-
-	all = slices.DeleteFunc(all, func(m Membership) bool { return m.As != MemberRole })
-	// end is the first day after the user's last membership.
-	var end attendance.Day
-	for _, m := range all {
-		end = max(end, m.Until)
-	}
-	for _, m := range all {
-		hasMovedUp := slices.ContainsFunc(promotions, func(p attendance.Promotion) bool {
-			return p.From == m.ID && end <= p.On && p.On <= s.Today()
-		})
-		if m.Until == end && end <= s.Today()+1 && !m.Archived && !hasMovedUp {
-			groups = append(groups, m.Group)
-		}
-	}
-	return groups, nil
 }

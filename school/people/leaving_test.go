@@ -43,28 +43,32 @@ func TestPupilOfTwoClassesKeepsTheLastDayInBoth(t *testing.T) {
 	}))
 }
 
-func TestReadmittedPupilRejoinsBothClasses(t *testing.T) {
-	const monday = schooltest.Monday
-	s := schooltest.New(t)
-	admin, pupil := s.AddUser("Admin", attendance.Admin), s.AddUser("Ani", attendance.Student)
-	classes := []uint64{
-		s.AddGroup("7A", attendance.Class, []uint64{pupil}), s.AddGroup("Tahfiz", attendance.Class, []uint64{pupil}),
-	}
-	s.At(monday+1, "10:00")
-	_, err := people.Depart(t.Context(), s.Caller(admin), "out", people.Departure{User: pupil, LastDay: monday + 1})
-	s.Must(err)
-	s.At(monday+7, "10:00")
+func TestInterruptedDepartureKeepsThePlannedLastDay(t *testing.T) {
+	schooltest.EachFault(t, func(s *schooltest.School, inject func(func())) {
+		admin, ani := s.AddUser("Admin", attendance.Admin), s.AddUser("Ani", attendance.Student)
+		s.AddGroup("7A", attendance.Class, []uint64{ani})
+		planned := s.Today() + 30
+		s.Do(attendance.PutUser{UserID: ani, LastDay: &planned})
+		caller, now := s.Caller(admin), people.Departure{User: ani, LastDay: s.Today()}
 
-	back := people.Return{User: pupil, Groups: classes, Since: monday + 7}
-	s.Must(people.Readmit(t.Context(), s.Caller(admin), "back", back))
-	s.Must(s.State.View(func(tx *store.ReadTx) error {
-		days, err := tx.DaysIn(pupil, (monday + 8).Only())
-		s.Must(err)
-		for _, class := range classes {
-			if len(days[class]) == 0 {
-				t.Errorf("the pupil is not in class %d", class)
-			}
+		var err error
+		inject(func() { _, err = people.Depart(s.T.Context(), caller, "key", now) })
+		if u := readUser(s, ani); u.Active && (err == nil || u.LastDay != planned) {
+			s.T.Errorf("after the error %v, the user is %+v", err, u)
 		}
-		return nil
+
+		_, err = people.Depart(s.T.Context(), caller, "key", now)
+		s.Must(err)
+		if u := readUser(s, ani); u.Active || u.PlannedLastDay() != 0 {
+			s.T.Errorf("after the repetition, the user is %+v", u)
+		}
+	})
+}
+
+func readUser(s *schooltest.School, id uint64) (u attendance.User) {
+	s.Must(s.State.View(func(tx *store.ReadTx) (err error) {
+		u, err = tx.User(id)
+		return err
 	}))
+	return u
 }

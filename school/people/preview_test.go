@@ -103,10 +103,6 @@ var datedChanges = map[string]datedChange{
 		_, err := people.Depart(s.T.Context(), c, "key", people.Departure{User: s.ani, LastDay: day - 1})
 		return err
 	}},
-	"return": {save: func(s pastSchool, c *access.Caller, day attendance.Day) error {
-		back := people.Return{User: s.ani, Groups: []uint64{s.eighth}, Since: day}
-		return people.Readmit(s.T.Context(), c, "key", back)
-	}},
 	"move of one pupil": {save: func(s pastSchool, c *access.Caller, day attendance.Day) error {
 		_, err := people.MoveToClass(s.T.Context(), c, "key", s.ani, s.eighth, day)
 		return err

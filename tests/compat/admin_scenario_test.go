@@ -143,7 +143,8 @@ func (w *writer) leave() {
 	w.mustDo(admin, "", attendance.PutBatch{ID: id, Seq: last.Seq, Delete: true})
 }
 
-// lastDays covers a last day that is cancelled, one that passes, and the refusal that keeps an administrator.
+// lastDays covers a last day that is cancelled, one that passes, the refusal that keeps an administrator, a backdated
+// return, and a departure that replaces a last day.
 func (w *writer) lastDays() {
 	today := attendance.UTCDay(w.now)
 	id := w.mustDo(admin, "", put("Pensiun", "pensiun@sekolah.example", attendance.Teacher, true)).ID
@@ -154,6 +155,10 @@ func (w *writer) lastDays() {
 
 	w.now += 3 * attendance.DayMillis
 	w.mustDo(admin, "", attendance.BeginDay{})
+
+	w.mustDo(admin, "", attendance.PutUser{UserID: id, Active: new(true), ActiveSince: today + 2})
+	w.mustDo(admin, "", attendance.PutUser{UserID: id, LastDay: new(today + 9)})
+	w.mustDo(admin, "", attendance.PutUser{UserID: id, Active: new(false), LastDay: new(attendance.Day)})
 }
 
 // removals covers a removal, the reuse of the removed user's address, and her erasure.
