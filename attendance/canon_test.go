@@ -258,6 +258,7 @@ func examples() []example {
 		}},
 		LocationsErased: EventRange{3, 40},
 		RecordWithdrawn: reviewed,
+		ActUndone:       UndoStep{Act: 40, Kind: EntryAct, UserID: 7, Reason: "salah", Reverted: 1, IsLast: true},
 	}
 	named := DefaultParams()
 	named.School = "SMAN 1"
@@ -360,6 +361,7 @@ func exampleBodies() []Body {
 		PutPhotoPart{NoteID: 12, Size: PhotoPartBytes + 2, Sum: Hash{1}, Part: 1, Data: []byte{1, 2}},
 		PutPhoto{NoteID: 12, Sum: Hash{1}},
 		RemoveUser{UserID: 7},
+		Undo{Seq: 40, Reason: "salah"},
 	}
 }
 

@@ -1,6 +1,7 @@
 package attendance
 
 import (
+	"cmp"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -65,6 +66,7 @@ type Command struct {
 	Sender    Sender    // the login session of the user in Principal; zero for none
 	Key       string    // idempotency key, 1 … 64 printable ASCII characters; "" for none
 	Node      string    // the node that received the request
+	Act       ActName   // the act that the command is a part of; zero if the command stands alone
 	Body      Body
 }
 
@@ -100,7 +102,7 @@ func (c Command) Check() error {
 	case c.Node == "" || len(c.Node) > MaxNodeID || !printable(c.Node):
 		return fmt.Errorf("node id needs 1 … %d printable ASCII characters", MaxNodeID)
 	}
-	if err := c.checkSender(); err != nil {
+	if err := cmp.Or(c.checkSender(), c.Act.check()); err != nil {
 		return err
 	}
 	// For any other body, checkIn is zero. A badge is a card or a PIN, and OpUpload carries the PINs in the log of a

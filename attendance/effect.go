@@ -58,6 +58,12 @@ func (e Event) Effect(zone Zone) Effect {
 	case FactCreated, FactUpdated, FactDeleted:
 		f, _ := e.Detail.(Fact)
 		return f.effect(e.Type == FactUpdated)
+	case ActUndone: // Each reverted change has its own event, except a duplicate check-in that no longer counts.
+		d, _ := e.Detail.(UndoStep)
+		if d.UserID == 0 {
+			return Effect{}
+		}
+		return Effect{Users: []uint64{d.UserID}, Days: Always(), Letters: true}
 	case PasswordSet: // A first password enables the user to check in.
 		d, _ := e.Detail.(SessionsChange)
 		return Effect{Users: []uint64{d.UserID}, Days: around(today.Onwards()), Letters: true}

@@ -70,7 +70,8 @@ const (
 	FactUpdated     EventType = 32 // [Fact]
 	FactDeleted     EventType = 33 // [Fact]
 	LocationsErased EventType = 34 // [EventRange] whose coordinates have expired
-	RecordWithdrawn EventType = 35 // [Tap] a time correction ([Shift]) or an earlier copy withdrew the record Winner
+	RecordWithdrawn EventType = 35 // [Tap] a time correction ([Shift]), a copy or an undo withdrew the record Winner
+	ActUndone       EventType = 36 // [UndoStep]
 )
 
 // String returns the name used in the API and in streams.
@@ -103,7 +104,7 @@ var eventNames = map[EventType]string{
 	MembershipSet: "group.membership_set", Promoted: "group.promoted", PromotionUndone: "group.promotion_undone",
 	SignedOut: "user.signed_out", UserErased: "user.erased",
 	FactCreated: "fact.created", FactUpdated: "fact.updated", FactDeleted: "fact.deleted",
-	LocationsErased: "locations.erased", RecordWithdrawn: "attendance.withdrawn",
+	LocationsErased: "locations.erased", RecordWithdrawn: "attendance.withdrawn", ActUndone: "act.undone",
 }
 
 // Detail is the content of an event besides its header. The set of implementations is closed.
@@ -323,6 +324,8 @@ func (e Event) Outcome(winner Record) Outcome {
 		o.ID = d.ID
 	case SecretChange:
 		o.ID = d.ID
+	case UndoStep:
+		o.ID = d.Act
 	case Refusal:
 		o.Status, o.Reason, o.ID = RejectedStatus, d.Reason, d.Subject
 	}
@@ -379,7 +382,7 @@ var emptyDetails = map[EventType]Detail{
 	AuditNoted: AuditNote{}, CommandRefused: Refusal{},
 	MembershipSet: MembershipChange{}, Promoted: Promotion{}, PromotionUndone: Promotion{}, SignedOut: SessionEnd{},
 	FactCreated: Fact{}, FactUpdated: Fact{}, FactDeleted: Fact{}, LocationsErased: EventRange{},
-	RecordWithdrawn: Tap{},
+	RecordWithdrawn: Tap{}, ActUndone: UndoStep{},
 }
 
 func (t Tap) canon(c codec) Detail {

@@ -189,6 +189,8 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 		return UserChange{anyUser(t).Erase(anyMillis(t))}
 	case FactCreated, FactUpdated, FactDeleted:
 		return validFact(t)
+	case ActUndone:
+		return UndoStep{anyUint(t), ActKind(anyUint(t)), anyUint(t), anyText(t), anyUint(t), anyUint(t), anyBool(t)}
 	case LocationsErased:
 		return EventRange{anyUint(t), anyUint(t)}
 	case SignedOut:
@@ -216,7 +218,7 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 	return nil
 }
 
-const lastEventType = RecordWithdrawn
+const lastEventType = ActUndone
 
 func anySalt(t *rapid.T) (s Salt) {
 	copy(s[:], rapid.SliceOfN(rapid.Byte(), len(s), len(s)).Draw(t, "salt"))
@@ -246,7 +248,7 @@ func hasPersonalData(d Detail) bool {
 	case Fact:
 		_, ok := d.Content.(erasable)
 		return ok
-	case UserChange, GroupChange, TokenChange, AuditNote:
+	case UserChange, GroupChange, TokenChange, AuditNote, UndoStep:
 		return true
 	}
 	return false
@@ -417,7 +419,7 @@ func validFact(t *rapid.T) Fact {
 	return f
 }
 
-const lastOp = OpRemoveUser
+const lastOp = OpUndo
 
 func validLines(t *rapid.T) (lines []MachineLine) {
 	for range rapid.IntRange(0, 3).Draw(t, "lines") {
@@ -551,6 +553,8 @@ func validBody(t *rapid.T, op Op) Body {
 		return b
 	case OpEraseUser:
 		return EraseUser{UserID: validID(t)}
+	case OpUndo:
+		return Undo{Seq: validID(t), Reason: validName(t)}
 	case OpRemoveUser:
 		return RemoveUser{UserID: validID(t)}
 	case OpListSession:

@@ -132,6 +132,8 @@ const (
 	KeepYearsLevel = 20
 	// LargeLessonLevel lets a [Lesson] list as many pupils as a roll call, instead of 200.
 	LargeLessonLevel = 20
+	// UndoLevel adds [Undo] and Command.Act, and keeps the version of a fact that an update replaces.
+	UndoLevel = 20
 	// SignOutLevel keeps a summary of a user's expired sign-outs, so that setting the clock back revives no session.
 	SignOutLevel = 20
 )

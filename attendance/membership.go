@@ -85,6 +85,36 @@ func (s DaySet) Without(p DayRange) (rest DaySet) {
 	return merge(rest)
 }
 
+// Plus returns the days that are in either set.
+func (s DaySet) Plus(other DaySet) DaySet { return merge(slices.Concat(s, other)) }
+
+// Minus returns the days that are not in the other set.
+func (s DaySet) Minus(other DaySet) DaySet {
+	for _, p := range other {
+		s = s.Without(p)
+	}
+	return s
+}
+
+// Differences returns the days that are in exactly one of the sets.
+func (s DaySet) Differences(other DaySet) DaySet { return s.Minus(other).Plus(other.Minus(s)) }
+
+// FirstDifference returns the first of the Differences from a day on, or Forever.
+func (s DaySet) FirstDifference(other DaySet, from Day) Day {
+	if days := s.Differences(other).Within(from.Onwards()); len(days) > 0 {
+		return days[0].Since
+	}
+	return Forever
+}
+
+// Replace returns the set with the days of p as they are in the other set.
+func (s DaySet) Replace(p DayRange, other DaySet) DaySet {
+	if p.IsEmpty() {
+		return s
+	}
+	return s.Without(p).Plus(other.Within(p))
+}
+
 // merge returns the union of periods, which may overlap or be empty. It sorts periods in place.
 func merge(periods []DayRange) (set DaySet) {
 	slices.SortFunc(periods, func(a, b DayRange) int { return cmp.Compare(a.Since, b.Since) })

@@ -46,6 +46,7 @@ const (
 	OpPutPhotoPart     Op = 36
 	OpPutPhoto         Op = 37
 	OpRemoveUser       Op = 38
+	OpUndo             Op = 39
 )
 
 // Quiet reports whether the operation produces no event that records its own decision. Nodes propose such operations in
@@ -120,7 +121,7 @@ var opNames = map[Op]string{
 	OpEndSession: "end_session", OpEraseUser: "erase_user", OpPutFact: "put_fact", OpDeleteFact: "delete_fact",
 	OpUpload: "upload", OpDecideLines: "decide_lines", OpPutItem: "put_item", OpPutBatch: "put_batch",
 	OpPutShift: "put_shift", OpPutRoll: "put_roll", OpReplaceSecrets: "replace_secrets", OpPutClockRun: "put_stretch",
-	OpPutPhotoPart: "put_photo_part", OpPutPhoto: "put_photo", OpRemoveUser: "remove_user",
+	OpPutPhotoPart: "put_photo_part", OpPutPhoto: "put_photo", OpRemoveUser: "remove_user", OpUndo: "undo",
 }
 
 // Op implements Body.

@@ -130,7 +130,7 @@ type Outcome struct {
 	Status    Status
 	Reason    Reason
 	Seq       uint64  // seq of the decision event; 0 if the operation has none
-	ID        uint64  // id of the user, group, token or fact that was created or changed
+	ID        uint64  // id of the user, group, token, fact or act that was created or changed
 	DecidedAt Millis  // replicated clock at the decision
 	At        Millis  // decision time of a check-in
 	Record    *Record // accepted: the new record; duplicate: the existing one

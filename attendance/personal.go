@@ -184,6 +184,8 @@ func (e Event) DataSubject() uint64 {
 		return d.UserID
 	case Fact:
 		return d.Subject()
+	case UndoStep:
+		return d.UserID
 	case UserChange:
 		if !d.User.Erased {
 			return d.User.ID

@@ -56,6 +56,9 @@ func TestPersonalDataCanBeErased(t *testing.T) {
 				want.Detail = d
 			case Fact:
 				want.Detail = d.Erase()
+			case UndoStep:
+				d.Reason = ""
+				want.Detail = d
 			case AuditNote:
 				want.Detail = AuditNote{Action: d.Action}
 			}

@@ -164,6 +164,9 @@ func (e Event) DatedToday(today Day) (groups, users []uint64) {
 // Roll calls, lessons, observations and departure notes contain a time of day, so they move even within a day. Any
 // other [Note], and a manual [Correction], moves only if changesDay is true.
 func (e Event) EntersToday(today Day, changesDay bool) bool {
+	if e.Restores() { // An earlier event has dated that version.
+		return false
+	}
 	f, _ := e.Detail.(Fact)
 	isNew := changesDay && e.Type == FactCreated
 	switch c := f.Content.(type) {

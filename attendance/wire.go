@@ -206,7 +206,7 @@ func (c Command) wire() (*pb.Command, error) {
 	}
 	w := &pb.Command{
 		Op: pb.Op(c.Body.Op()), PrincipalKind: uint32(c.Principal.Kind), PrincipalId: c.Principal.ID,
-		Key: c.Key, NodeId: c.Node, Body: body, TokenId: c.APIToken,
+		Key: c.Key, NodeId: c.Node, Body: body, TokenId: c.APIToken, Act: c.Act.wire(),
 		SenderRole: uint32(c.Sender.Role), SenderSession: uint64(c.Sender.Session),
 		SenderEpoch: c.Sender.Epoch, SenderGlobal: c.Sender.Global, SenderSecret: c.Sender.Secret,
 	}
@@ -236,9 +236,13 @@ func fromWire(w *pb.Command) (Command, error) {
 	if size > maxBytesOf(body) {
 		return Command{}, fmt.Errorf("%w: %s has %d bytes", ErrMalformed, Op(w.Op), size)
 	}
+	act, err := decodeActName(w.Act)
+	if err != nil {
+		return Command{}, fmt.Errorf("%w: %w", ErrMalformed, err)
+	}
 	c := Command{
 		Principal: Principal{Kind: PrincipalKind(w.PrincipalKind), ID: w.PrincipalId},
-		Key:       w.Key, Node: w.NodeId, Body: body, APIToken: w.TokenId,
+		Key:       w.Key, Node: w.NodeId, Body: body, APIToken: w.TokenId, Act: act,
 		Sender: Sender{
 			Role: Role(w.SenderRole), Session: SessionID(w.SenderSession),
 			Epoch: w.SenderEpoch, Global: w.SenderGlobal, Secret: w.SenderSecret,

@@ -166,6 +166,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 	OpPutClockRun:    decoder(decodeClockRun),
 	OpPutPhotoPart:   decoder(decodePhotoPart),
 	OpPutPhoto:       decoder(decodePhoto),
+	OpUndo:           decoder(decodeUndo),
 	OpPutItem: decoder(func(m *pb.PutItem) (Body, error) {
 		return PutItem{Name: m.Name, Value: m.Value, Compare: m.Compare, Version: m.Version}, nil
 	}),

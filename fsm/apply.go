@@ -166,6 +166,10 @@ type applier struct {
 	via        attendance.Via    // the API token that sent the command; set by admitToken
 
 	lost attendance.LostIntervals // see lostTime
+
+	// touched contains the people whom a command of a named act has changed, as they were before. It is nil for any
+	// other command.
+	touched map[uint64]store.Person
 }
 
 // withoutKey returns an applier for the command's side effects, whose events must not carry its idempotency key.
@@ -206,6 +210,9 @@ func (a *applier) apply() (attendance.Outcome, error) {
 			return attendance.Outcome{}, err
 		}
 	}
+	if name := a.actName(); !name.IsZero() {
+		return a.handleInAct(name)
+	}
 	return a.handle()
 }
 
@@ -214,7 +221,7 @@ func (a *applier) apply() (attendance.Outcome, error) {
 func needsCurrentMemberships(body attendance.Body) bool {
 	switch body.(type) {
 	case attendance.BeginDay, attendance.PutGroup, attendance.Join, attendance.Promote, attendance.UndoPromotion,
-		attendance.PutShift, attendance.RemoveUser:
+		attendance.PutShift, attendance.RemoveUser, attendance.Undo:
 		return true
 	}
 	return false
@@ -272,6 +279,8 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.replaceSecrets(body)
 	case attendance.DeleteFact:
 		return a.deleteFact(body)
+	case attendance.Undo:
+		return a.undo(body)
 	case attendance.PutToken:
 		return a.putToken(body)
 	case attendance.RevokeToken:

@@ -146,9 +146,12 @@ func (a *applier) newCopyTap(in attendance.CheckIn, known store.Copies) (attenda
 	return tap, nil
 }
 
-// isFinal reports whether a person's action makes the copy tap irrelevant: the user was erased, a reviewer has rejected
-// the check-in, or a correction discards it on the day of the copy.
+// isFinal reports whether a person's action makes the copy tap irrelevant: the check-in was undone, the user was
+// erased, a reviewer has rejected the check-in, or a correction discards it on the day of the copy.
 func (a *applier) isFinal(known store.Copies, tap attendance.Tap) (bool, error) {
+	if a.IsUndone(known.Standing.Seq) {
+		return true, nil
+	}
 	isErased, err := a.IsErased(tap.UserID)
 	if err != nil || isErased {
 		return isErased, err

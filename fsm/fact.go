@@ -120,6 +120,11 @@ func (a *applier) saveFact(typ attendance.EventType, f attendance.Fact) (attenda
 	}
 
 	f.Seq = a.Meta().Seq + 1
+	if typ == attendance.FactUpdated && a.level >= attendance.UndoLevel {
+		if err := a.KeepReplaced(f); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
 	var err error
 	if f.ID == 0 {
 		f.ID, err = a.NewFactID(f.Kind())

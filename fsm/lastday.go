@@ -33,6 +33,7 @@ func (a *applier) settleAccount(id uint64) error {
 	// The calendar makes this change, whichever command comes first on the new day.
 	system := a.withoutKey()
 	system.Principal, system.via = attendance.Principal{Kind: attendance.SystemPrincipal}, attendance.Via{}
+	system.touched = nil
 	return system.saveLastDay(old, old.LastDay)
 }
 

@@ -21,6 +21,12 @@ const undated attendance.Day = 0
 // storeMemberships stores memberships that change from the day since. If that is today, it first records the members'
 // previous groups. If it is an earlier day, it rewrites the existing records to agree with the new memberships.
 func (a *applier) storeMemberships(changes []store.Membership, since attendance.Day) (err error) {
+	for _, m := range changes {
+		if err := a.touch(m.User); err != nil {
+			return err
+		}
+	}
+
 	today := a.today()
 	// A change that begins in the future needs no record.
 	switch {

@@ -122,6 +122,9 @@ func endsSessions(old, u attendance.User, passwordHash string) bool {
 // saveUser stores a user, updates the numbers of users and administrators, and revokes the API tokens that the change
 // ends.
 func (a *applier) saveUser(u, old attendance.User) error {
+	if err := a.touch(u.ID); err != nil {
+		return err
+	}
 	if endsAPITokens(old, u) {
 		if err := a.revokeAPITokens(u.ID); err != nil {
 			return err

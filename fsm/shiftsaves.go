@@ -174,7 +174,12 @@ func (a *applier) findSaves(stored attendance.Fact, oldest uint64) (seqs []uint6
 		if err != nil {
 			return nil, false, err
 		}
-		if f, isFact := e.Detail.(attendance.Fact); !isFact || f.ID != stored.ID || f.Kind() != stored.Kind() {
+		f, isFact := e.Detail.(attendance.Fact)
+		if !isFact || f.ID != stored.ID || f.Kind() != stored.Kind() {
+			continue
+		}
+		if e.Restores() { // The saves after that version were undone.
+			seq = f.Seq + 1
 			continue
 		}
 

@@ -32,8 +32,14 @@ func (r *ReadTx) decodeUser(b []byte) (attendance.User, error) {
 // LosesLastAdmin reports whether changing the user old into u would leave the school without an administrator, now or
 // after the planned departures.
 func (r *ReadTx) LosesLastAdmin(old, u attendance.User) (bool, error) {
-	stays := func(u attendance.User) bool { return u.IsAdmin() && u.LastDay == 0 }
-	if !stays(old) || stays(u) {
+	return r.losesLastAdmin(old, u, nil)
+}
+
+func isLastingAdmin(u attendance.User) bool { return u.IsAdmin() && u.LastDay == 0 }
+
+// losesLastAdmin is like LosesLastAdmin, but does not count the administrators in ignored.
+func (r *ReadTx) losesLastAdmin(old, u attendance.User, ignored map[uint64]bool) (bool, error) {
+	if !isLastingAdmin(old) || isLastingAdmin(u) {
 		return false, nil
 	}
 
@@ -41,7 +47,7 @@ func (r *ReadTx) LosesLastAdmin(old, u attendance.User) (bool, error) {
 		if err != nil {
 			return false, err
 		}
-		if other.ID != u.ID && stays(other) {
+		if other.ID != u.ID && isLastingAdmin(other) && !ignored[other.ID] {
 			return false, nil
 		}
 	}

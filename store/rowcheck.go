@@ -179,6 +179,15 @@ var rowChecks = []struct {
 	{bucketWithdrawn, func(r *ReadTx, k, _ []byte) bool { return r.value(bucketEvents, k) != nil }},
 	{bucketDatings, decodes(decodeDating)},
 	{bucketSaves, decodes(decodeSaves)},
+	{bucketActs, decodes(decodeNamedAct)},
+	{bucketActNames, func(r *ReadTx, _, v []byte) bool { return r.value(bucketActs, v) != nil }},
+	{bucketActCommands, decodes(decodeActCommand)},
+	{bucketActRows, func(r *ReadTx, k, _ []byte) bool {
+		c, ok, err := r.actCommandAt(seqOf(k[2*idLen:]))
+		return err == nil && ok && c.act == seqOf(k)
+	}},
+	{bucketReplaced, isSoundReplaced},
+	{bucketUndone, decodes(decodeUndoMark)},
 	{bucketPhotos, isSoundPhotoPart},
 	{bucketPhotoNotes, isSoundPhoto},
 	{bucketPhotoDays, isSoundPhotoDay},

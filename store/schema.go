@@ -85,6 +85,13 @@ var (
 	bucketDatings   = []byte("datings")
 	bucketSaves     = []byte("saves")
 
+	bucketActs        = []byte("acts")
+	bucketActNames    = []byte("act_names")
+	bucketActCommands = []byte("act_commands")
+	bucketActRows     = []byte("act_rows")
+	bucketReplaced    = []byte("replaced")
+	bucketUndone      = []byte("undone")
+
 	bucketPhotos     = []byte("photos")
 	bucketPhotoNotes = []byte("photo_notes")
 	bucketPhotoDays  = []byte("photo_days")
@@ -104,6 +111,7 @@ var (
 		bucketArchive, bucketListChanges, bucketFormerMembers, bucketOtherKinds, bucketItems,
 		bucketShifts, bucketWithdrawn, bucketStretches, bucketDatings, bucketSaves,
 		bucketPhotos, bucketPhotoNotes, bucketPhotoDays, bucketEquipped,
+		bucketActs, bucketActNames, bucketActCommands, bucketActRows, bucketReplaced, bucketUndone,
 	}
 )
 

@@ -196,7 +196,7 @@ func (r *ReadTx) Covers(s attendance.Shift, e attendance.Event) (bool, error) {
 // awaits a review, a fact that was entered for "today", or a change of an account or a membership that took effect
 // "today".
 func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error) {
-	if _, replaced := r.ResolvedBy(e.Seq); replaced {
+	if _, replaced := r.ResolvedBy(e.Seq); replaced || r.IsUndone(e.Seq) {
 		return false, nil
 	}
 	if isCovered, err := r.Covers(s, e); err != nil || !isCovered {
@@ -269,7 +269,7 @@ func (t *Tx) PutSaves(version uint64, seqs []uint64) error {
 	return t.put(bucketSaves, keySeq(version), attendance.EncodeRow(&seqs))
 }
 
-// IsWithdrawn reports whether a time correction or an earlier copy has withdrawn a record.
+// IsWithdrawn reports whether a time correction, an earlier copy or an undo has withdrawn a record.
 func (r *ReadTx) IsWithdrawn(id uint64) bool { return r.value(bucketWithdrawn, keySeq(id)) != nil }
 
 // Withdraw removes the record of an event from the indexes and counters. The event stays.
@@ -293,8 +293,8 @@ func (t *Tx) unlistRecord(e attendance.Event, tap attendance.Tap) error {
 	return errors.Join(t.deleteTime(e), t.tx.Bucket(bucketDays).Delete(keyDay(tap.Day, tap.At, e.Seq)))
 }
 
-// WasShifted reports whether a time correction or an earlier copy has replaced a record or a duplicate.
+// WasShifted reports whether a time correction, an earlier copy or an undo has replaced a record or a duplicate.
 func (r *ReadTx) WasShifted(e attendance.Event) bool {
 	_, replaced := r.ResolvedBy(e.Seq)
-	return r.IsWithdrawn(e.Seq) || replaced && e.Type.IsDuplicate()
+	return r.IsWithdrawn(e.Seq) || e.Type.IsDuplicate() && (replaced || r.IsUndone(e.Seq))
 }

@@ -133,6 +133,13 @@ func (w *writer) detail(e attendance.Event) {
 	case attendance.EventRange:
 		w.uint("first_seq", d.First)
 		w.uint("last_seq", d.Last)
+	case attendance.UndoStep:
+		w.uint("act", d.Act)
+		w.string("kind", d.Kind.String())
+		w.string("reason", d.Reason)
+		w.uint("reverted", d.Reverted)
+		w.uint("stayed", d.Stayed)
+		w.bool("last", d.IsLast)
 	case attendance.AuditNote:
 		w.string("action", d.Action)
 		w.string("subject", d.Subject)

@@ -262,6 +262,7 @@ type Command struct {
 	SenderEpoch   uint64 `protobuf:"varint,10,opt,name=sender_epoch,json=senderEpoch,proto3" json:"sender_epoch,omitempty"`
 	SenderGlobal  uint64 `protobuf:"varint,11,opt,name=sender_global,json=senderGlobal,proto3" json:"sender_global,omitempty"`
 	SenderSecret  uint64 `protobuf:"varint,12,opt,name=sender_secret,json=senderSecret,proto3" json:"sender_secret,omitempty"`
+	Act           []byte `protobuf:"bytes,13,opt,name=act,proto3" json:"act,omitempty"` // kind (1 byte) and hash (16) of the act's name; since level 20
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -378,6 +379,13 @@ func (x *Command) GetSenderSecret() uint64 {
 		return x.SenderSecret
 	}
 	return 0
+}
+
+func (x *Command) GetAct() []byte {
+	if x != nil {
+		return x.Act
+	}
+	return nil
 }
 
 type CheckIn struct {
@@ -3070,6 +3078,58 @@ func (x *PutPhoto) GetRemove() bool {
 	return false
 }
 
+type Undo struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"` // any event of the act
+	Reason        string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Undo) Reset() {
+	*x = Undo{}
+	mi := &file_attendance_pb_command_proto_msgTypes[40]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Undo) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Undo) ProtoMessage() {}
+
+func (x *Undo) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[40]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Undo.ProtoReflect.Descriptor instead.
+func (*Undo) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{40}
+}
+
+func (x *Undo) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *Undo) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 var File_attendance_pb_command_proto protoreflect.FileDescriptor
 
 const file_attendance_pb_command_proto_rawDesc = "" +
@@ -3081,7 +3141,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"cluster_id\x18\x02 \x01(\fR\tclusterId\x12$\n" +
 	"\x0eproposed_at_ms\x18\x03 \x01(\x03R\fproposedAtMs\x12-\n" +
 	"\bcommands\x18\x04 \x03(\v2\x11.hadir.v1.CommandR\bcommands\x12\x12\n" +
-	"\x04salt\x18\x05 \x01(\fR\x04salt\"\x80\x03\n" +
+	"\x04salt\x18\x05 \x01(\fR\x04salt\"\x92\x03\n" +
 	"\aCommand\x12\x1c\n" +
 	"\x02op\x18\x01 \x01(\x0e2\f.hadir.v1.OpR\x02op\x12%\n" +
 	"\x0eprincipal_kind\x18\x02 \x01(\rR\rprincipalKind\x12!\n" +
@@ -3096,7 +3156,8 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\fsender_epoch\x18\n" +
 	" \x01(\x04R\vsenderEpoch\x12#\n" +
 	"\rsender_global\x18\v \x01(\x04R\fsenderGlobal\x12#\n" +
-	"\rsender_secret\x18\f \x01(\x04R\fsenderSecret\"\xa1\x06\n" +
+	"\rsender_secret\x18\f \x01(\x04R\fsenderSecret\x12\x10\n" +
+	"\x03act\x18\r \x01(\fR\x03act\"\xa1\x06\n" +
 	"\aCheckIn\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\rR\x04type\x12!\n" +
@@ -3325,7 +3386,10 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\bPutPhoto\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\x04R\x06noteId\x12\x10\n" +
 	"\x03sum\x18\x02 \x01(\fR\x03sum\x12\x16\n" +
-	"\x06remove\x18\x03 \x01(\bR\x06remove*\xfd\x04\n" +
+	"\x06remove\x18\x03 \x01(\bR\x06remove\"0\n" +
+	"\x04Undo\x12\x10\n" +
+	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x16\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason*\xfd\x04\n" +
 	"\x02Op\x12\x12\n" +
 	"\x0eOP_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_CHECK_IN\x10\x01\x12\x0f\n" +
@@ -3378,7 +3442,7 @@ func file_attendance_pb_command_proto_rawDescGZIP() []byte {
 }
 
 var file_attendance_pb_command_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 40)
+var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 41)
 var file_attendance_pb_command_proto_goTypes = []any{
 	(Op)(0),                  // 0: hadir.v1.Op
 	(*Entry)(nil),            // 1: hadir.v1.Entry
@@ -3421,6 +3485,7 @@ var file_attendance_pb_command_proto_goTypes = []any{
 	(*ReplaceSecrets)(nil),   // 38: hadir.v1.ReplaceSecrets
 	(*PutPhotoPart)(nil),     // 39: hadir.v1.PutPhotoPart
 	(*PutPhoto)(nil),         // 40: hadir.v1.PutPhoto
+	(*Undo)(nil),             // 41: hadir.v1.Undo
 }
 var file_attendance_pb_command_proto_depIdxs = []int32{
 	2,  // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
@@ -3446,7 +3511,7 @@ func file_attendance_pb_command_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_attendance_pb_command_proto_rawDesc), len(file_attendance_pb_command_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   40,
+			NumMessages:   41,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

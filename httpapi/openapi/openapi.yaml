@@ -5251,7 +5251,7 @@ components:
         user.deactivated, user.password_set, user.sessions_ended, group.created, group.updated, group.deleted,
         params.set, clock.set, secret.rotated, token.created, token.updated, token.revoked, audit.noted,
         command.refused, group.membership_set, group.promoted, group.promotion_undone, user.signed_out, user.erased,
-        fact.created, fact.updated, fact.deleted, locations.erased, attendance.withdrawn]
+        fact.created, fact.updated, fact.deleted, locations.erased, attendance.withdrawn, act.undone]
       description: Type of event.
     Index: {type: integer, description: Raft index that the response reflects., examples: [20931]}
     AsOf:

@@ -113,7 +113,8 @@ type Caller struct {
 
 	mu    sync.Mutex
 	trace Trace
-	step  uuid.UUID // key of the latest step; zero before the first
+	step  uuid.UUID          // key of the latest step; zero before the first
+	act   attendance.ActName // see BeginAct
 }
 
 // Trace records a caller's reads and decisions, for response headers and the journal of refused requests.
@@ -313,11 +314,22 @@ func (c *Caller) need(ctx context.Context, user uint64, check func(*Scope) error
 	})
 }
 
+// BeginAct makes all later commands of the caller one act, which one undo reverts. The same sender continues that act
+// by using the same kind and name again, so derive name from the request's idempotency key or the job's id.
+func (c *Caller) BeginAct(kind attendance.ActKind, name string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.act = attendance.NameAct(kind, name)
+}
+
 // Command returns a valid command of the caller, or cluster.ErrInvalid.
 func (c *Caller) Command(key string, body attendance.Body) (attendance.Command, error) {
 	command := attendance.Command{
 		Principal: c.Principal(), APIToken: c.APIToken, Key: key, Node: c.cluster.Node.Name(), Body: body,
 	}
+	c.mu.Lock()
+	command.Act = c.act
+	c.mu.Unlock()
 	if c.Child != 0 { // The caller is a guardian, whose command is valid only with the login session.
 		command.Sender = c.Sender()
 	}

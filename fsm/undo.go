@@ -1,0 +1,230 @@
+package fsm
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// This file carries out the undo of an act, as package store plans it. Each reverted change gets the same event as the
+// ordinary command that would make it, so caches, exports and messages need no knowledge of undo.
+
+// undo reverts the next part of an act.
+func (a *applier) undo(b attendance.Undo) (attendance.Outcome, error) {
+	act, ok, err := found(a.ActOf(b.Seq))
+	if err != nil || !ok {
+		return a.refuseOrFail(attendance.UnknownSeq, b.Seq, err)
+	}
+	step, err := a.NextUndoStep(act)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	if reason := a.checkReverts(step.Reverts); reason != attendance.NoReason {
+		return a.refuse(reason, act.ID)
+	}
+
+	if err := a.withoutKey().revertAll(step.Reverts); err != nil {
+		return attendance.Outcome{}, err
+	}
+	detail, err := a.describeStep(b, act, step)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	out, err := a.decide(attendance.ActUndone, detail)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	return out, a.EndUndoStep(act, step)
+}
+
+// checkReverts returns the reason why the sender may not make the reverts, or NoReason.
+func (a *applier) checkReverts(all []store.Revert) attendance.Reason {
+	for _, x := range all {
+		if a.sentBy(x.UserID) && x.IsRulingAbout(x.UserID) {
+			return attendance.OwnCase
+		}
+		isAboutAdmin := x.Before.User.Role == attendance.Admin || x.After.User.Role == attendance.Admin
+		if a.APIToken != 0 && isAboutAdmin && !x.Stays { // See needsSession.
+			return attendance.NeedsSession
+		}
+	}
+	return attendance.NoReason
+}
+
+// describeStep returns the detail of the decision about a step.
+func (a *applier) describeStep(b attendance.Undo, act store.Act, step store.UndoStep) (attendance.UndoStep, error) {
+	d := attendance.UndoStep{Act: act.ID, Kind: act.Kind, Reason: b.Reason, IsLast: step.IsLast}
+	d.Reverted = step.Reverted()
+	d.Stayed = uint64(len(step.Reverts)) - d.Reverted
+	if act.Kind != attendance.EntryAct {
+		return d, nil
+	}
+
+	entry, err := a.Event(act.ID)
+	if err != nil {
+		return d, err
+	}
+	d.UserID = entry.DataSubject()
+	isErased, err := a.IsErased(d.UserID)
+	if isErased {
+		d.Reason = ""
+	}
+	return d, err
+}
+
+// revertAll makes the reverts that do not stay.
+func (a *applier) revertAll(all []store.Revert) error {
+	all = slices.DeleteFunc(slices.Clone(all), func(x store.Revert) bool { return x.Stays })
+	// The memberships of all people come first, so that each group is updated only once, and is empty in time.
+	if err := a.revertMemberships(all); err != nil {
+		return err
+	}
+	for _, x := range all {
+		if err := a.revert(x); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// revert makes one revert, except for its memberships.
+func (a *applier) revert(x store.Revert) error {
+	switch x.Kind {
+	case store.FactRevert:
+		return a.revertFact(x.Before.Fact, x.After.Fact)
+	case store.CheckInRevert:
+		return a.revertCheckIn(x.After.CheckIn)
+	case store.AccountRevert:
+		return errors.Join(a.revertAccount(x.Before.User, x.After.User), a.RestoreDays(x))
+	case store.MembershipRevert:
+		return a.RestoreDays(x)
+	case store.PersonRevert:
+		for _, part := range x.Parts {
+			if err := a.revert(part); err != nil {
+				return err
+			}
+		}
+		_, err := a.removeUser(attendance.RemoveUser{UserID: x.UserID})
+		return err
+	case store.GroupRevert:
+		_, err := a.deleteGroup(attendance.DeleteGroup{GroupID: x.GroupID})
+		return err
+	}
+	return nil
+}
+
+// revertFact replaces the stored version now with the version before. Either may be missing. The restored version keeps
+// its Seq; see [attendance.Event.Restores].
+func (a *applier) revertFact(before, now attendance.Fact) error {
+	if before.Content == nil {
+		_, err := a.saveFact(attendance.FactDeleted, now)
+		return err
+	}
+
+	typ := attendance.FactUpdated
+	if now.Content == nil {
+		typ = attendance.FactCreated
+	}
+	if err := errors.Join(a.updatePhoto(typ, before), a.PutFact(before)); err != nil {
+		return err
+	}
+	_, err := a.appendEvent("", typ, before)
+	return err
+}
+
+// revertCheckIn withdraws the record of a check-in that staff entered. Its duplicates are decided again, so the pupil's
+// own scan counts in its place. A duplicate from the same sender is only a second press, and goes with the record.
+func (a *applier) revertCheckIn(e attendance.Event) error {
+	if !e.Type.MakesRecord() { // EndUndoStep marks a duplicate as undone, which suffices.
+		return nil
+	}
+	duplicates, err := a.withdrawRecord(e, 0)
+	if err != nil {
+		return err
+	}
+	for _, later := range duplicates {
+		tap, _ := later.Detail.(attendance.Tap)
+		if later.Evidence().By == e.Principal && !tap.ByBadge() && tap.Reason != attendance.Reversal {
+			err = a.MarkUndone(later.Seq)
+		} else {
+			err = a.decideAgain(attendance.Shift{}, later, tap)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// revertAccount stores the account u in place of old. The password stays, and ended sessions stay ended.
+func (a *applier) revertAccount(u, old attendance.User) error {
+	u.UpdatedAt = a.Meta().Clock
+	typ := attendance.UserUpdated
+	if endsSessions(old, u, "") {
+		typ = attendance.UserDeactivated
+		u.SessionEpoch++
+	}
+	if err := a.saveUser(u, old); err != nil {
+		return err
+	}
+	if _, err := a.appendEvent("", typ, attendance.UserChange{User: u}); err != nil {
+		return err
+	}
+	return a.acceptBadges(u, old)
+}
+
+// revertMemberships stores the earlier memberships of all reverts, and puts them into effect. It records no list
+// change, because the days are to count as if the memberships had never been different.
+func (a *applier) revertMemberships(all []store.Revert) error {
+	var restored []store.Membership
+	var events []attendance.MembershipChange
+	for _, whole := range all {
+		for _, x := range slices.Concat(whole.Parts, []store.Revert{whole}) {
+			for i, m := range x.Before.Memberships {
+				if err := a.PutMembership(m); err != nil {
+					return err
+				}
+				restored = append(restored, m)
+				events = withMembership(events, m, m.Days.FirstDifference(x.After.Memberships[i].Days, 0))
+			}
+		}
+	}
+
+	if err := a.updateGroups(restored); err != nil {
+		return err
+	}
+	// A later change of a user's membership in a group must follow the earlier one.
+	slices.SortStableFunc(events, func(x, y attendance.MembershipChange) int { return int(x.Since - y.Since) })
+	for _, change := range events {
+		slices.Sort(change.Users)
+		if _, err := a.appendEvent("", attendance.MembershipSet, change); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// withMembership adds the changes that set the days of m from a day on. Users with the same change share an event.
+func withMembership(
+	all []attendance.MembershipChange, m store.Membership, since attendance.Day,
+) []attendance.MembershipChange {
+	ranges := m.Days.Within(since.Onwards())
+	if len(ranges) == 0 || ranges[0].Since != since { // An empty range ends the membership.
+		ranges = slices.Insert(ranges, 0, attendance.DayRange{Since: since, Until: since})
+	}
+
+	asTeachers := m.Part == store.Responsible
+	for _, days := range ranges {
+		i := slices.IndexFunc(all, func(c attendance.MembershipChange) bool {
+			return c.GroupID == m.Group && c.AsTeachers == asTeachers && c.DayRange == days
+		})
+		if i < 0 {
+			i = len(all)
+			all = append(all, attendance.MembershipChange{GroupID: m.Group, AsTeachers: asTeachers, DayRange: days})
+		}
+		all[i].Users = append(all[i].Users, m.User)
+	}
+	return all
+}

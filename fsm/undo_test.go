@@ -1,0 +1,279 @@
+package fsm
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// entered applies a command under a new key, and returns the seq of its decision.
+func (c *client) entered(b attendance.Body) uint64 {
+	c.t.Helper()
+	return c.inAct(attendance.ActName{}, b)
+}
+
+// inAct is like entered for the commands of an act. It returns the seq of the last decision.
+func (c *client) inAct(name attendance.ActName, bodies ...attendance.Body) (seq uint64) {
+	c.t.Helper()
+	for _, b := range bodies {
+		cmd := command(b)
+		cmd.Key, cmd.Act = fmt.Sprint("key", c.index), name
+		o := c.send(cmd)
+		if o.Status == attendance.RejectedStatus {
+			c.t.Fatalf("%s %+v: %s", b.Op(), b, o.Reason)
+		}
+		seq = o.Seq
+	}
+	return seq
+}
+
+func (c *client) actOf(seq uint64) store.Act {
+	c.t.Helper()
+	return query(c, func(r *store.ReadTx) (store.Act, error) { return r.ActOf(seq) })
+}
+
+// undo undoes an act, and returns what stays, such as "account 2". The steps must do what the preview has shown.
+func (c *client) undo(seq uint64) string {
+	c.t.Helper()
+	names := []string{"", "fact", "check-in", "account", "memberships", "person", "group"}
+	act := c.actOf(seq)
+	plan := query(c, func(r *store.ReadTx) ([]store.Revert, error) { return r.PlanUndo(act) })
+	var stays []string
+	for _, x := range plan {
+		if x.Stays {
+			stays = append(stays, fmt.Sprint(names[x.Kind], " ", max(x.UserID, x.After.Group.ID)))
+		}
+	}
+
+	var step attendance.UndoStep
+	var reverted, stayed uint64
+	for !step.IsLast {
+		step = c.event(c.entered(attendance.Undo{Seq: seq})).Detail.(attendance.UndoStep)
+		reverted, stayed = reverted+step.Reverted, stayed+step.Stayed
+	}
+	if int(stayed) != len(stays) || int(reverted+stayed) != len(plan) || step.Act != act.ID {
+		c.t.Errorf("%d changes are reverted and %d stay, but the preview has %+v", reverted, stayed, plan)
+	}
+	if err := c.State().Check(); err != nil {
+		c.t.Fatal(err)
+	}
+	return strings.Join(stays, ", ")
+}
+
+// wantUndo undoes an act, and checks what stays.
+func (c *client) wantUndo(seq uint64, stays string) {
+	c.t.Helper()
+	if got := c.undo(seq); got != stays {
+		c.t.Errorf("%q stays, want %q", got, stays)
+	}
+}
+
+// school returns all that an undo must restore, as text. It omits removed people, and when accounts were last changed.
+func (c *client) school() string {
+	c.t.Helper()
+	return query(c, func(r *store.ReadTx) (string, error) {
+		var out strings.Builder
+		var errs []error
+		for u, err := range r.AllUsers() {
+			p, errPerson := r.Person(u.ID)
+			p.User.UpdatedAt, p.User.SessionEpoch = 0, 0
+			fmt.Fprintf(&out, "%+v\n", p)
+			errs = append(errs, err, errPerson)
+		}
+		groups, errGroups := r.GroupsDuring(attendance.Always())
+		for _, g := range groups {
+			g.UpdatedAt = 0
+			fmt.Fprintln(&out, g, r.PeopleOf(g.ID, store.Member), r.PeopleOf(g.ID, store.Responsible),
+				r.FormerMembers(g.ID, attendance.Always()))
+		}
+		for _, kind := range attendance.FactKinds() {
+			for row := range r.FactRows(kind, 0) {
+				f, err := r.Fact(kind, row.ID)
+				fmt.Fprintf(&out, "%+v\n", f)
+				errs = append(errs, err)
+			}
+		}
+		m := r.Meta()
+		fmt.Fprintln(&out, m.Users, m.Admins, m.Groups, m.Records)
+		return out.String(), errors.Join(append(errs, errGroups)...)
+	})
+}
+
+func (c *client) wantSchool(want string) {
+	c.t.Helper()
+	if got := c.school(); got != want {
+		c.t.Errorf("the school is\n%s\nwant\n%s", got, want)
+	}
+}
+
+// edit returns the command that changes a stored note.
+func (c *client) edit(id uint64, change func(*attendance.Note)) attendance.PutFact {
+	f := c.note(id)
+	n := f.Content.(attendance.Note).Entered()
+	change(&n)
+	return attendance.PutFact{ID: id, Seq: f.Seq, Content: n}
+}
+
+func excuse(n *attendance.Note) { n.Code = attendance.Excused }
+
+// observedRoll returns a roll call that has one mark.
+func (c *client) observedRoll(day attendance.Day, user uint64, saw attendance.Code) attendance.PutRoll {
+	roll := c.rollOf(day)
+	roll.Call.IsObserved = true
+	roll.Observations.Added = []attendance.Observation{
+		{UserID: user, Day: day, Session: 1, Saw: saw, At: c.now, GroupID: 1},
+	}
+	return roll
+}
+
+func TestUndoRevertsAllSavesOfARollCall(t *testing.T) {
+	for _, level := range []uint32{attendance.MinLevel, attendance.Level} {
+		c, day := newTrip(t)
+		c.level = level
+		c.entered(sickOn(2, day, attendance.Approved))
+		before := c.school()
+
+		roll := c.observedRoll(day, 3, attendance.Absent)
+		roll.Withdrawn, roll.Letters = []uint64{1}, []attendance.RollLetter{present(2)}
+		firstEvent, first := c.meta().Seq+1, c.entered(roll)
+		roll = c.observedRoll(day, 3, attendance.Late)
+		roll.Observations.Deleted = []uint64{1}
+		roll.Letters = []attendance.RollLetter{{UserID: 3, Note: attendance.Sick}}
+		last := c.entered(roll)
+
+		c.level = attendance.Level
+		for seq := firstEvent; seq <= last; seq++ {
+			if act := c.actOf(seq); act.ID != first || act.Kind != attendance.RollCallAct || act.IsUndone() {
+				t.Fatalf("level %d: event %d belongs to %+v", level, seq, act)
+			}
+		}
+		c.wantUndo(last, "")
+		c.wantSchool(before)
+		if act := c.actOf(last - 1); act.ID != first || act.Undone != c.meta().Seq {
+			t.Errorf("level %d: afterwards %+v", level, act)
+		}
+	}
+}
+
+func TestUndoneRollCallStaysUndone(t *testing.T) {
+	c, day := newTrip(t)
+	before := c.school()
+	roll := c.observedRoll(day, 2, attendance.Absent)
+	saved := c.sendRoll(roll)
+	c.wantUndo(saved.Seq, "")
+	if o := c.sendRoll(roll); !o.Replayed {
+		t.Errorf("the resent form gets %+v", o)
+	}
+	c.wantSchool(before)
+
+	c.entered(c.observedRoll(day, 2, attendance.Late))
+	retaken := c.school()
+	c.wantUndo(saved.Seq, "")
+	c.wantSchool(retaken)
+}
+
+func TestTimeCorrectionSkipsWhatWasUndone(t *testing.T) {
+	w := newWeek(t, 2)
+	fix := w.entered(attendance.PutFact{Content: attendance.Correction{
+		UserID: 3, Day: w.monday, Session: 1, Code: attendance.Late, Reason: "bus", After: 1,
+	}})
+	w.entered(sickOn(2, w.monday, attendance.Approved))
+	before := w.school()
+
+	w.misdateTuesday(func() {
+		roll := w.observedRoll(w.monday, 3, attendance.Absent)
+		roll.Withdrawn = []uint64{1}
+		w.wantUndo(w.entered(roll), "")
+		w.wantUndo(w.entered(arrivalOf(3)), "")
+		w.wantUndo(w.entered(attendance.DeleteFact{Kind: attendance.CorrectionFact, ID: 1, Seq: fix}), "")
+	}).carryOut()
+	w.wantSchool(before)
+}
+
+func TestUndoOfALaterEditFreesTheEarlierOne(t *testing.T) {
+	c, day := newTrip(t)
+	before := c.school()
+	created := c.entered(sickOn(2, day, attendance.Approved))
+	c.entered(attendance.PutFact{Content: attendance.PutBatch{Note: tripOn(day)}.For(2)})
+	withBoth := c.school()
+	edited := c.entered(c.edit(1, excuse))
+
+	c.wantUndo(created, "fact 2")
+	c.wantUndo(edited, "")
+	c.wantSchool(withBoth) // The first note has its old seq, so the second takes precedence again.
+	c.wantUndo(c.note(1).Seq, "")
+	c.wantUndo(c.note(2).Seq, "")
+	c.wantSchool(before)
+}
+
+func TestUndoOfGroupLeaveKeepsAnEditedNote(t *testing.T) {
+	c, day := newTrip(t)
+	last := c.entered(attendance.PutBatch{Note: tripOn(day), Users: []uint64{2, 3}})
+	edited := c.entered(c.edit(1, excuse))
+	if leave, entry := c.actOf(last-1), c.actOf(edited); leave.ID != last || leave.Kind != attendance.LeaveAct ||
+		entry.Kind != attendance.EntryAct {
+		t.Errorf("the leave is %+v, and the edit %+v", leave, entry)
+	}
+
+	c.wantUndo(last, "fact 2")
+	c.wantRollFacts(day, "1 0 0")
+}
+
+func TestUndoOfAnArrivalKeepsThePupilsOwnScan(t *testing.T) {
+	c := newGate(t)
+	c.done(identify(2, attendance.Card, "0000000002"))
+	byHand := c.entered(arrivalOf(2))
+	c.entered(arrivalOf(2)) // a second press
+	scan := c.readCard(1, "scan", "0000000002")
+
+	c.wantUndo(byHand, "")
+	c.wantArrivals(2, scan.At)
+	c.refused(attendance.Undo{Seq: c.meta().Seq - 1}, attendance.UnknownSeq) // It is her scan, which is no act.
+}
+
+func TestUndoneArrivalIsNotRevivedByACopy(t *testing.T) {
+	c := newGate(t)
+	cmd := command(arrivalOf(2))
+	cmd.Key = "desk"
+	c.wantUndo(c.send(cmd).Seq, "")
+
+	cmd.Node, cmd.Body = "n2", attendance.CheckIn{UserID: 2, Kind: attendance.In, Age: anHour, Recorded: true}
+	c.send(cmd)
+	c.wantArrivals(2)
+}
+
+func TestOnlyEntriesByOthersAreActs(t *testing.T) {
+	c, day := newTrip(t)
+	for _, b := range []attendance.Body{
+		arrivalOf(1), sickOn(1, day, attendance.Requested), guardianOf(2, "Ibu", ""), putOf(lessonAt(day, 480)),
+		attendance.PutUser{UserID: 2, Name: "B"},
+	} {
+		c.now += anHour
+		c.refused(attendance.Undo{Seq: c.entered(b)}, attendance.UnknownSeq)
+	}
+	c.refused(attendance.Undo{Seq: c.meta().Seq + 9}, attendance.UnknownSeq)
+}
+
+func TestUsersCannotUndoARulingAboutThemselves(t *testing.T) {
+	c, day := newTrip(t)
+	c.now += anHour
+	for i, b := range []attendance.Body{sickOn(1, day, attendance.Approved), arrivalOf(1)} {
+		cmd := command(b)
+		cmd.Principal.ID, cmd.Key = 2, fmt.Sprint(i)
+		c.refused(attendance.Undo{Seq: c.send(cmd).Seq}, attendance.OwnCase)
+	}
+}
+
+func TestStoredLogKeepsNoReplacedFacts(t *testing.T) {
+	wantRuleChange(t, attendance.UndoLevel, "0", "1", func(level uint32) any {
+		c, day := newTrip(t)
+		c.level = level
+		c.entered(sickOn(2, day, attendance.Approved))
+		c.entered(c.edit(1, excuse))
+		return c.rowsIn("replaced")
+	})
+}

@@ -1,0 +1,34 @@
+package compat_test
+
+import "github.com/hadir-school/hadir/attendance"
+
+// undos covers the undo of an edited note, of an arrival by hand, and of an import with a new class and a new pupil.
+func (w *writer) undos() {
+	today, _ := berlin.Day(w.now)
+	pupil := w.mustDo(admin, "", put("Keliru", "keliru@sekolah.example", attendance.Student, true)).ID
+	note := attendance.Note{
+		UserID: pupil, Dates: attendance.Dates{First: today, Last: today}, Code: attendance.Sick,
+		State: attendance.Approved,
+	}
+	first := w.mustDo(admin, "", attendance.PutFact{Content: note})
+	note.Code = attendance.Excused
+	edit := w.mustDo(admin, "", attendance.PutFact{ID: first.ID, Seq: first.Seq, Content: note})
+	w.mustDo(admin, "undo", attendance.Undo{Seq: edit.Seq, Reason: "salah anak"})
+
+	byHand := attendance.CheckIn{UserID: pupil, Kind: attendance.In}
+	arrival := w.propose(admin, "", byHand, attendance.AcceptedStatus, attendance.NoReason)
+	w.mustDo(admin, "", attendance.Undo{Seq: arrival.Seq})
+
+	imported := func(body attendance.Body) attendance.Outcome {
+		act := attendance.NameAct(attendance.ImportAct, "job 1")
+		out := w.entry(attendance.Command{Principal: admin, Node: "n1", Act: act, Body: body})[0]
+		w.expect(body, out, attendance.DoneStatus, attendance.NoReason)
+		return out
+	}
+	added := imported(put("Lulus", "lulus@sekolah.example", attendance.Student, true))
+	imported(attendance.PutUser{UserID: pupil, Name: "Keliru Lama"})
+	class := imported(attendance.PutGroup{Name: "Tahun lalu", Kind: attendance.Class}).ID
+	imported(attendance.Join{GroupID: class, Users: []uint64{pupil, added.ID}, DayRange: today.Onwards()})
+	w.mustDo(admin, "", attendance.Undo{Seq: added.Seq})
+	w.mustReject(admin, "", attendance.Undo{Seq: first.Seq - 1}, attendance.UnknownSeq)
+}
