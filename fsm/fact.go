@@ -112,6 +112,11 @@ func (a *applier) saveFact(typ attendance.EventType, f attendance.Fact) (attenda
 	if err := a.updatePhoto(typ, f); err != nil {
 		return attendance.Outcome{}, err
 	}
+	if typ != attendance.FactCreated && a.level >= attendance.UndoLevel {
+		if err := a.EndVersion(typ, f); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
 	if typ == attendance.FactDeleted {
 		if err := a.DeleteFact(f); err != nil {
 			return attendance.Outcome{}, err
@@ -120,11 +125,6 @@ func (a *applier) saveFact(typ attendance.EventType, f attendance.Fact) (attenda
 	}
 
 	f.Seq = a.Meta().Seq + 1
-	if typ == attendance.FactUpdated && a.level >= attendance.UndoLevel {
-		if err := a.KeepReplaced(f); err != nil {
-			return attendance.Outcome{}, err
-		}
-	}
 	var err error
 	if f.ID == 0 {
 		f.ID, err = a.NewFactID(f.Kind())

@@ -130,6 +130,9 @@ func (a *applier) revertFact(before, now attendance.Fact) error {
 	if err := errors.Join(a.updatePhoto(typ, before), a.PutFact(before)); err != nil {
 		return err
 	}
+	if err := errors.Join(a.EndEntry(now.Seq), a.ResumeEntry(before.Seq)); err != nil {
+		return err
+	}
 	_, err := a.appendEvent("", typ, before)
 	return err
 }
@@ -137,6 +140,9 @@ func (a *applier) revertFact(before, now attendance.Fact) error {
 // revertCheckIn withdraws the record of a check-in that staff entered. Its duplicates are decided again, so the pupil's
 // own scan counts in its place. A duplicate from the same sender is only a second press, and goes with the record.
 func (a *applier) revertCheckIn(e attendance.Event) error {
+	if err := a.EndEntry(e.Seq); err != nil {
+		return err
+	}
 	if !e.Type.MakesRecord() { // EndUndoStep marks a duplicate as undone, which suffices.
 		return nil
 	}

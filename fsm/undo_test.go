@@ -3,6 +3,7 @@ package fsm
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -208,6 +209,38 @@ func TestUndoOfALaterEditFreesTheEarlierOne(t *testing.T) {
 	c.wantUndo(c.note(1).Seq, "")
 	c.wantUndo(c.note(2).Seq, "")
 	c.wantSchool(before)
+}
+
+// wantEnded checks the ended entries of pupil 2 on a day, as pairs of the entry's seq and that of its end.
+func (c *client) wantEnded(day attendance.Day, want ...uint64) {
+	c.t.Helper()
+	var got []uint64
+	for _, x := range query(c, func(r *store.ReadTx) ([]store.Ended, error) { return r.EndedEntries(2, day.Only()) }) {
+		got = append(got, x.Entry.Seq, x.By.Seq)
+	}
+	if !slices.Equal(got, want) {
+		c.t.Errorf("the ended entries are %v, want %v", got, want)
+	}
+}
+
+func TestEndedEntriesAreListedUntilTheyAreRestoredOrExpire(t *testing.T) {
+	c, day := newTrip(t)
+	created := c.entered(sickOn(2, day, attendance.Approved))
+	edited := c.entered(c.edit(1, excuse))
+	c.wantEnded(day, created, edited)
+	c.wantEnded(day - 1)
+	c.wantEnded(day + 30)
+
+	c.wantUndo(edited, "")
+	c.wantEnded(day, edited, edited+1)
+	c.wantUndo(created, "")
+	c.wantEnded(day, created, c.meta().Seq-1, edited, edited+1)
+	c.wantValidBackup()
+
+	c.keep(1, 30)
+	c.pruneAfter(3 * 365 * attendance.DayMillis)
+	c.pruneAfter(noticeDays * attendance.DayMillis)
+	c.wantEnded(day)
 }
 
 func TestUndoOfGroupLeaveKeepsAnEditedNote(t *testing.T) {

@@ -46,6 +46,7 @@
 //	withdrawn       seq → 1: a record withdrawn by a time correction; it has no rows in days and times
 //	datings         seq → time, day and session that a time correction assigned to the event of a fact
 //	saves           seq → the events from which a time correction derived that version of a fact
+//	ended           user, end day, seq → seq of the event that edited, deleted or undid that check-in or fact
 //	photos          note, part → checksum, a part of the image of the note's photo
 //	photo_notes     note → checksum, description of its photo; it outlives the image
 //	photo_days      day of deletion, note → (empty): the photos that have an image; note 0 stands for a pending purge

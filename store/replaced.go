@@ -21,8 +21,9 @@ const (
 // replaced: user(8) seq(8) type(1)
 func keyReplaced(user, seq uint64, typ byte) []byte { return append(keyPair(user, seq), typ) }
 
-// KeepReplaced keeps the stored version of a fact that f is about to replace.
-func (t *Tx) KeepReplaced(f attendance.Fact) error {
+// EndVersion records that the next event, of the type FactUpdated or FactDeleted, ends the stored version of f. It
+// keeps the version that an update replaces.
+func (t *Tx) EndVersion(typ attendance.EventType, f attendance.Fact) error {
 	if !isRevertibleKind(f.Kind()) {
 		return nil
 	}
@@ -30,10 +31,13 @@ func (t *Tx) KeepReplaced(f attendance.Fact) error {
 	if err != nil {
 		return err
 	}
+	if err := t.EndEntry(old.Seq); err != nil || typ == attendance.FactDeleted {
+		return err
+	}
 	if old.Subject() != f.Subject() { // The erasure of the old subject would miss the row.
 		return nil
 	}
-	return t.put(bucketReplaced, keyReplaced(f.Subject(), f.Seq, replacedFact), old.Encode())
+	return t.put(bucketReplaced, keyReplaced(f.Subject(), t.meta.Seq+1, replacedFact), old.Encode())
 }
 
 // factKey identifies a fact.

@@ -186,6 +186,7 @@ var rowChecks = []struct {
 		c, ok, err := r.actCommandAt(seqOf(k[2*idLen:]))
 		return err == nil && ok && c.act == seqOf(k)
 	}},
+	{bucketEnded, isSoundEnded},
 	{bucketReplaced, isSoundReplaced},
 	{bucketUndone, decodes(decodeUndoMark)},
 	{bucketPhotos, isSoundPhotoPart},

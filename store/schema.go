@@ -91,6 +91,7 @@ var (
 	bucketActRows     = []byte("act_rows")
 	bucketReplaced    = []byte("replaced")
 	bucketUndone      = []byte("undone")
+	bucketEnded       = []byte("ended")
 
 	bucketPhotos     = []byte("photos")
 	bucketPhotoNotes = []byte("photo_notes")
@@ -111,7 +112,7 @@ var (
 		bucketArchive, bucketListChanges, bucketFormerMembers, bucketOtherKinds, bucketItems,
 		bucketShifts, bucketWithdrawn, bucketStretches, bucketDatings, bucketSaves,
 		bucketPhotos, bucketPhotoNotes, bucketPhotoDays, bucketEquipped,
-		bucketActs, bucketActNames, bucketActCommands, bucketActRows, bucketReplaced, bucketUndone,
+		bucketActs, bucketActNames, bucketActCommands, bucketActRows, bucketReplaced, bucketUndone, bucketEnded,
 	}
 )
 
