@@ -231,7 +231,11 @@ type scanner struct {
 	read      func(table.Line) row // parses a line in the layout that was found last
 	hasHeader bool
 	rows      []row
-	cause     error // what the titles lack, in case no row can be read
+
+	// These explain why no row can be read.
+	titles   *table.Line // the last header that lacks a title, or nil
+	partial  layout      // the columns that it names
+	hasTimes bool        // a line has a date and a time in these columns
 }
 
 // add handles the next line. A header changes the layout, and any other line becomes a row. Lines without a time above
@@ -239,6 +243,9 @@ type scanner struct {
 func (s *scanner) add(l table.Line) error {
 	if len(s.rows) == 0 {
 		s.checkTitles(l)
+	}
+	if s.titles != nil && !s.hasTimes {
+		s.hasTimes = s.partial.read(l).time != nil
 	}
 	if h, is := headerOf(l); is {
 		s.read, s.hasHeader = h.read, true
@@ -248,8 +255,8 @@ func (s *scanner) add(l table.Line) error {
 	return nil
 }
 
-// checkTitles examines a line above the first row. If the line is an incomplete header, it records in s.cause which
-// title is missing. The rows are then read in the attlog layout only if the first title names a person's number. Below
+// checkTitles examines a line above the first row. If the line is an incomplete header, it records the line in
+// s.titles. The rows are then read in the attlog layout only if the first title names a person's number. Below
 // "#" or "No. Urut", the first column contains running numbers, which must not be read as PINs.
 func (s *scanner) checkTitles(l table.Line) {
 	at := columnsOf(l.Cells)
@@ -258,11 +265,11 @@ func (s *scanner) checkTitles(l table.Line) {
 	areTitles := found.pin > 0 || found.time > 0 || at.of("name") > 0 || at.of("no") == 0
 	switch {
 	case found.pin >= 0 && at.of("time") < 0: // A PIN, but no time of day.
-		s.cause = problem.InvalidField("file", invalid.NoTimeTitle, l.Number, quote(l))
+		s.titles, s.partial = &l, found
 	case isHeader:
-		s.cause = nil
+		s.titles = nil
 	case found.time >= 0 || areTitles:
-		s.cause = problem.InvalidField("file", invalid.NoPINTitle, l.Number, quote(l))
+		s.titles, s.partial = &l, found
 	}
 
 	if areTitles && !s.hasHeader {
@@ -271,6 +278,16 @@ func (s *scanner) checkTitles(l table.Line) {
 			s.read = attlog.read
 		}
 	}
+}
+
+// missingTitle returns the error for s.titles. It names the PIN only if the lines have times. Otherwise the file is a
+// report, which no title can turn into a log.
+func (s *scanner) missingTitle() error {
+	code := invalid.NoTimeTitle
+	if s.partial.pin < 0 && s.hasTimes {
+		code = invalid.NoPINTitle
+	}
+	return problem.InvalidField("file", code, s.titles.Number, quote(*s.titles))
 }
 
 // Read returns the lines of a file. Its error is a problem with one invalid.Field named "file".
@@ -307,8 +324,8 @@ func Read(content []byte, stated Order) (log Log, err error) {
 		return log, nil
 	case slices.ContainsFunc(rows, func(r row) bool { return r.fault == invalid.NoSeconds }):
 		return log, problem.InvalidField("file", invalid.NoSeconds)
-	case file.cause != nil:
-		return log, file.cause
+	case file.titles != nil:
+		return log, file.missingTitle()
 	case len(rows) > 0:
 		return log, problem.InvalidField("file", invalid.NoGoodLine, rows[0].number, rows[0].text)
 	}
