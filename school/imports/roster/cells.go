@@ -104,6 +104,7 @@ const (
 	minNISNDigits  = 7 // without its leading zeros
 	nipDigits      = 18
 	nuptkDigits    = 16
+	minNUPTKDigits = 14
 	maxExactDigits = 15 // a spreadsheet rounds a longer number
 )
 
@@ -165,11 +166,9 @@ func readIdentifier(kind attendance.IdentifierKind, c table.Cell) (string, error
 		return "", err
 	}
 
-	switch digits := onlyDigits(text); {
-	case kind == attendance.NISN && (text != digits || len(text) < minNISNDigits || len(text) > nisnDigits):
-		return "", invalid.New(field, invalid.Digits, nisnDigits)
+	switch {
 	case kind == attendance.NISN:
-		return padded(text, nisnDigits), nil
+		return withLength(field, text, minNISNDigits, nisnDigits)
 	case (kind == attendance.NIS || kind == attendance.NIP) && !ownNumber.MatchString(text):
 		return "", invalid.New(field, invalid.NotOwnNumber)
 	}
@@ -208,15 +207,17 @@ func readNUPTK(c table.Cell) (string, error) {
 		return "", err
 	}
 	text = strings.NewReplacer(".", "", "-", "").Replace(text)
-	// A spreadsheet may have dropped up to two leading zeros.
-	if !isDigits(text) || len(text) < nuptkDigits-2 || len(text) > nuptkDigits {
-		return "", invalid.New(nuptkField, invalid.Digits, nuptkDigits)
-	}
-	return padded(text, nuptkDigits), nil
+	return withLength(nuptkField, text, minNUPTKDigits, nuptkDigits)
 }
 
-func padded(digits string, length int) string {
-	return strings.Repeat("0", length-len(digits)) + digits
+// withLength returns a number of a fixed length with the right count of leading zeros. A spreadsheet drops them, which
+// leaves at least minLength digits, and a number format such as "00"# adds too many.
+func withLength(field, text string, minLength, length int) (string, error) {
+	digits := strings.TrimLeft(text, "0")
+	if !isDigits(text) || len(text) < minLength || len(digits) > length {
+		return "", invalid.New(field, invalid.Digits, length)
+	}
+	return strings.Repeat("0", length-len(digits)) + digits, nil
 }
 
 // separators match the text between two numbers in one cell, from the least to the most ambiguous.
