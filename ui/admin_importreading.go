@@ -34,9 +34,12 @@ type ImportSheet struct {
 	Name  string // "" unless the file is a workbook
 	// IsRead reports whether the sheet is imported, and IsHidden whether the workbook hides it.
 	IsRead, IsHidden bool
-	// Rows is the number of people on the sheet.
-	Rows        int
-	FirstPerson string // the first person on the sheet, as an example
+	// LeftOut is the API's name of what in the file keeps the sheet from being imported, or "".
+	LeftOut string
+	// Rows is the number of people to import. The Refused lines and the Leavers, who have left the school, are not
+	// among them.
+	Rows, Refused, Leavers int
+	FirstPerson            string // the first person on the sheet, as an example
 
 	// TakesClass reports whether the user can edit Class.
 	TakesClass bool
@@ -52,8 +55,8 @@ type ImportSheet struct {
 	// NeedsColumns reports whether the user must choose what the sheet's columns mean.
 	NeedsColumns bool
 
-	// HasTeachers and HasLeavers report whether the sheet lists teachers, and people who have left the school.
-	HasTeachers, HasLeavers bool
+	// HasTeachers reports whether all people who are imported from the sheet belong to the staff.
+	HasTeachers bool
 }
 
 // ClassNames lists classes in a narrow column.

@@ -246,6 +246,7 @@ const (
 	IsPupil        Code = "is_pupil"
 	NotStatus      Code = "not_status"
 	HasLeft        Code = "has_left"
+	AmongLeavers   Code = "among_leavers" // status
 	StaysActive    Code = "stays_active"
 	UnknownPost    Code = "unknown_post" // text
 	NoPost         Code = "no_post"
@@ -468,6 +469,7 @@ var texts = map[Code]string{
 	UnreadColumn:   "%q is not read, so its values change nothing: state what it holds, or that it is ignored",
 	NotPromoted:    "%v moves up on %v without this pupil: add the pupil to that promotion, or import with that day",
 	TwoHeadings:    "is %q in the title and %q on the tab: correct one, or state the class of the sheet",
+	AmongLeavers:   "is %q, but the heading or the tab says that these people have left: correct one, or leave it out",
 	StaffRole:      "is needed in a list that may be of staff: add the column role, or state the role of the list",
 	IsPupil:        "is student, though the list is of teachers: add the column role to change it",
 	NotStatus:      "is not known: write Aktif or Tidak Aktif",

@@ -7150,7 +7150,7 @@ components:
         'on': {type: string, description: First day in the new groups., examples: ['2027-07-12']}
         new_groups: {type: array, items: {type: string}, description: Names of the groups created.}
         ignored_columns: {type: array, items: {type: string}, description: Titles of unknown columns.}
-        ignored_sheets: {type: array, items: {type: string}, description: 'Sheets that are hidden or have no header, unless the parameter sheets leaves them out.'}
+        ignored_sheets: {type: array, items: {type: string}, description: 'Sheets that are not read, unless the parameter sheets leaves them out.'}
         items:
           type: array
           items: {$ref: '#/components/schemas/ImportRow'}
@@ -7217,8 +7217,15 @@ components:
         name: {type: string, description: Name of the sheet; omitted unless the file is a workbook.}
         read: {type: boolean, description: True if its lines are imported., examples: [true]}
         hidden: {type: boolean, description: 'True for a hidden sheet, which is never read.'}
+        left_out:
+          type: string
+          enum: [hidden, no_header, no_identifier, only_names, choice]
+          description: >-
+            Why the sheet is not read. With no_identifier and only_names, another sheet has more columns, so this one may
+            repeat its people.
         rows: {type: integer, description: 'Number of lines with people, also if the sheet is left out.', examples: [1]}
-        first_person: {type: string, description: Name in the first of these lines., examples: [Ani]}
+        leavers: {type: integer, description: Number of these lines that are skipped because their people have left.}
+        first_person: {type: string, description: Name of its first person., examples: [Ani]}
         class: {type: string, description: 'Class of all its pupils, from its heading or from the parameter sheets.'}
         classes: {type: array, items: {type: string}, description: 'Classes of its pupils, as the file spells them.'}
         filled_twice: {type: array, items: {type: string}, description: Those of its classes that another sheet fills.}

@@ -104,21 +104,42 @@ func uiReading(r roster.Result, hasGate bool) *ui.ImportReading {
 // uiImportSheet describes how one sheet was read. input is the prefix of the sheet's form fields.
 func uiImportSheet(r roster.Result, s roster.Sheet, input string) ui.ImportSheet {
 	out := ui.ImportSheet{
-		Input: input, Name: s.Name, IsRead: s.Read, IsHidden: s.Hidden, Rows: s.Rows, FirstPerson: s.FirstPerson,
-		Class: s.Class, Classes: s.Classes, FilledTwice: s.FilledTwice,
+		Input: input, Name: s.Name, IsRead: s.Read, IsHidden: s.Hidden, Rows: s.Rows - s.Leavers, Leavers: s.Leavers,
+		FirstPerson: s.FirstPerson, Class: s.Class, Classes: s.Classes, FilledTwice: s.FilledTwice,
 		NoHeader: s.NoHeader, UnknownHeader: s.UnknownHeader,
 		NeedsColumns: r.Fault != nil && s.Read && r.Fault.Sheet == s.Name,
 	}
-	for _, t := range r.Tables {
-		if t.Sheet == s.Name || len(r.Sheets) == 1 {
-			out.HasTeachers = out.HasTeachers || t.Role == attendance.Teacher.String()
-			out.HasLeavers = out.HasLeavers || t.Leavers
-		}
+	if s.LeftOut != roster.ByChoice {
+		out.LeftOut = string(s.LeftOut)
+	}
+	if s.Read && r.Fault == nil {
+		describeStored(&out, r.RowsOf(s))
 	}
 
 	// The user can name one class for a whole sheet, unless the sheet is hidden, names its classes itself, or lists
 	// teachers and has no class yet.
 	hasOwnClasses := s.Class == "" && len(s.Classes) > 0
-	out.TakesClass = !s.Hidden && !hasOwnClasses && (s.Class != "" || !out.HasTeachers)
+	listsTeachers := out.HasTeachers || r.Mapping.Role == attendance.Teacher
+	out.TakesClass = !s.Hidden && !hasOwnClasses && (s.Class != "" || !listsTeachers)
 	return out
+}
+
+// describeStored describes a sheet by the rows that the import will store, whatever its headings and cells say.
+func describeStored(s *ui.ImportSheet, rows []roster.Row) {
+	stored := slices.DeleteFunc(slices.Clone(rows), func(row roster.Row) bool { return row.Status == roster.Refused })
+	s.Rows, s.Refused = len(stored), len(rows)-len(stored)
+	if len(stored) > 0 {
+		s.FirstPerson = stored[0].Name
+	}
+
+	s.Classes, s.HasTeachers = nil, len(stored) > 0
+	for _, row := range stored {
+		if row.Role != attendance.Student.String() {
+			continue
+		}
+		s.HasTeachers = false
+		if row.Class != "" && !slices.Contains(s.Classes, row.Class) {
+			s.Classes = append(s.Classes, row.Class)
+		}
+	}
 }

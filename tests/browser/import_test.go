@@ -118,6 +118,7 @@ func TestOperatorCorrectsHowAWorkbookIsRead(t *testing.T) {
 
 	// The button that imports only checks again, because the choices have changed.
 	p.click("[name=sheet-3-read]")
+	p.click("[name=sheet-2-read]")
 	p.click("[name=sheet-2-person]")
 	value[string](p, `document.querySelector("[name=sheet-2-class]").value = "IV-C"`)
 	press(".report button.main", "Choose its columns below")

@@ -42,8 +42,6 @@ func TestPreviewAppliesAChoiceForASheetOnlyAfterShowingIt(t *testing.T) {
 	w.wantPage(w.get(adminID, page), http.StatusOK, "Impor 2 siswa", "“Dewi” dibaca sebagai judul kolom")
 
 	page = w.next(page, "column-0=name&sheet-0-class=X-2&sheet-0-person=on")
-	w.wantPage(w.get(adminID, page), http.StatusOK, "Pilih kolomnya di bawah")
-	page = w.next(page, "column-0=name&sheet-0-class=X-2&sheet-0-person=on")
 	w.wantPage(w.get(adminID, page), http.StatusOK, "Impor 3 siswa")
 	if n := w.node.proposals(); n != 0 {
 		t.Fatalf("%d proposals before the choices were shown", n)
@@ -56,6 +54,16 @@ func TestPreviewAppliesAChoiceForASheetOnlyAfterShowingIt(t *testing.T) {
 	list := w.wantPage(w.get(adminID, html.UnescapeString(link)), http.StatusOK,
 		"3 orang", "Dewi", "Fajar", `name="ids" value="7-9"`, "selection?ids=7-9")
 	wantAbsent(t, list, "Budi")
+}
+
+func TestPreviewDescribesASheetByTheRowsThatItStores(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	page := w.preview("Daftar Guru\nnama,nis,peran,kelas,status\n" +
+		"Lama,701,siswa,IX-1,Lulus\n123,702,siswa,IX-2,\nDewi,703,siswa,10.1,\n")
+	sheets := between(t, w.wantPage(w.get(adminID, page), http.StatusOK), `class="card sheets"`, "</section>")
+	wantParts(t, sheets, "X-1", "Dewi", "1 orang", "Sudah keluar, dilewati: 1", "Ditolak: 1")
+	wantAbsent(t, sheets, "IX-", texttest.Phrase(t, "import.sheet.teachers", "Daftar guru"))
 }
 
 func TestChangeOfAdministratorsNeedsATick(t *testing.T) {

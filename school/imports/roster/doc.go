@@ -7,8 +7,9 @@
 //
 // Package table locates the tables in a file. This package interprets their column titles (columns.go,
 // guardiancolumns.go), the headings above them (headings.go), cells (cells.go, classes.go) and rows (entry.go). A
-// [Mapping] overrides each of these guesses, and chooses the sheets (sheets.go). Prefer a new choice to a new guess: a
-// title that gains a meaning changes what a school's unchanged file does.
+// [Mapping] overrides each of these guesses, and chooses the sheets (sheets.go). A guess that a preview has shown
+// stays until the user changes it (recheck.go). Prefer a new choice to a new guess: a title that gains a meaning
+// changes what a school's unchanged file does.
 //
 // People are identified by these numbers:
 //

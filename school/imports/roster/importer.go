@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"maps"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -127,17 +126,15 @@ func (m *Importer) kept(ctx context.Context, c *access.Caller, dryRun jobs.Job) 
 	return result, s, nil
 }
 
-// Recheck repeats a dry run that had KeepFile, with another mapping. It drops the mapping's columns whose titles no
-// longer exist. That happens when SheetChoice.NoHeader changes, which switches between real titles and "#1", "#2".
+// Recheck repeats a dry run that had KeepFile, with another mapping. The sheets and columns that the mapping leaves
+// open stay as the dry run has read them.
 func (m *Importer) Recheck(ctx context.Context, c *access.Caller, dryRun jobs.Job, how Mapping) (jobs.Job, error) {
 	result, s, err := m.kept(ctx, c, dryRun)
 	if err != nil {
 		return jobs.Job{}, err
 	}
-	s.Mapping = how
-	if file, err := parse(result.File, s.Options); err == nil { // Start reports the error.
-		s.Mapping.Columns = maps.Clone(how.Columns)
-		maps.DeleteFunc(s.Mapping.Columns, func(title, _ string) bool { return !file.titles[titleKey(title)] })
+	if s.Mapping, err = revise(result, how); err != nil {
+		return jobs.Job{}, err
 	}
 	return m.Start(ctx, c, result.File, s.Options)
 }

@@ -131,9 +131,13 @@ func (l *list) isStated(field string) bool {
 	return found && l.columns[at].certainty == stated
 }
 
-// hasValue reports whether f returns true for any cell in the field's column.
+// hasValue reports whether f returns true for any cell in the field's column. A table whose header is not understood
+// yet has no rows, so its samples stand in for them.
 func (l *list) hasValue(field string, f func(string) bool) bool {
 	at, found := l.layout[field]
+	if found && len(l.Rows) == 0 {
+		return slices.ContainsFunc(l.Columns[at].Samples, f)
+	}
 	return found && slices.ContainsFunc(l.Rows, func(row table.Row) bool { return f(row.At(l.Columns[at]).Text) })
 }
 
@@ -173,7 +177,10 @@ func (l *list) readRow(row table.Row) entry {
 	}
 	e.readSection(c)
 	e.wrongClass = cmp.Or(e.wrongClass, l.wrongClass)
-	if l.leavers && !activeWords.MatchString(compact(c.text(statusField))) {
+	// Either the heading or the status is outdated. A guess would create former pupils, or deactivate present ones.
+	if status := c.text(statusField); l.leavers && activeWords.MatchString(compact(status)) {
+		e.wrong = cmp.Or[error](e.wrong, invalid.New(statusField, invalid.AmongLeavers, shorten(status)))
+	} else if l.leavers {
 		e.hasLeft = true
 	}
 	e.hasLeft = e.hasLeft && row.Err == nil

@@ -21,6 +21,9 @@ type Mapping struct {
 	Columns map[string]string `json:",omitempty"`
 	// Sheets contains choices by the name of a sheet, or by AllSheets. The name "" stands for the only sheet of a file.
 	Sheets map[string]SheetChoice `json:",omitempty"`
+	// Undecided contains the sheets that a preview has left out by itself, and that Sheets merely keeps unticked. The
+	// user has not said that their people are gone, so a complete list deactivates nobody.
+	Undecided map[string]bool `json:",omitempty"`
 	// Role is the role of new people whose line has none: student or teacher.
 	Role attendance.Role `json:",omitempty"`
 	// IgnoreHeadings takes nothing from the names of sheets, or from the lines above a header.

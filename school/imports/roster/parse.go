@@ -3,6 +3,7 @@ package roster
 import (
 	"cmp"
 	"errors"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -28,6 +29,8 @@ type parser struct {
 	seen   map[string]int    // index into columns, keyed by titleKey; -1 if omitted because of maxColumns
 	titles map[string]bool   // the titleKey of each column, also on sheets that are left out
 
+	headers map[string]table.Columns // the columns of each sheet's first table
+
 	entries       []entry
 	sheets        []Sheet
 	tables        []Table
@@ -44,7 +47,7 @@ type parser struct {
 func newParser(m Mapping) *parser {
 	p := &parser{
 		Mapping: m, stated: make(map[string]string), seen: make(map[string]int), titles: make(map[string]bool),
-		examples: make(map[string]string),
+		examples: make(map[string]string), headers: make(map[string]table.Columns),
 	}
 	for title, field := range p.Columns {
 		p.stated[titleKey(title)] = field
@@ -64,7 +67,7 @@ func parse(content []byte, o Options) (*parser, error) {
 	if len(file.Tables) == 0 && (file.Nearest == nil || !slices.ContainsFunc(file.Nearest.Columns, hasWords)) {
 		return nil, invalid.New("header", invalid.EmptyFile)
 	}
-	if err := p.checkSheetNames(file); err != nil {
+	if err := p.checkSheetNames(file.File); err != nil {
 		return nil, err
 	}
 
@@ -75,42 +78,45 @@ func parse(content []byte, o Options) (*parser, error) {
 		return p, err
 	}
 	fault := newDiagnostic(p.wrongSheet, 0, "", why)
-	return &parser{sheets: p.sheets, titles: p.titles, columns: p.columns, examples: p.examples, fault: &fault}, nil
+	return &parser{
+		Mapping: p.Mapping, sheets: p.sheets, titles: p.titles, headers: p.headers, columns: p.columns,
+		examples: p.examples, fault: &fault,
+	}, nil
 }
 
 // counterTitle matches the compact title of a column of running numbers.
 var counterTitle = regexp.MustCompile(`^(no|nomor|nomer)(urut|absen)?$`)
 
 // headerRules state what a header needs besides the name, from the strictest rule to the weakest: an identifier; any
-// second field or a column of running numbers; nothing.
-var headerRules = []func(layout, table.Columns) bool{
-	func(l layout, _ table.Columns) bool { return l.hasIdentifier() },
-	func(l layout, c table.Columns) bool {
+// second field or a column of running numbers; nothing. Each has the reason for leaving out a sheet that fails it.
+var headerRules = []struct {
+	accepts func(layout, table.Columns) bool
+	failure LeftOut
+}{
+	{func(l layout, _ table.Columns) bool { return l.hasIdentifier() }, NoIdentifier},
+	{func(l layout, c table.Columns) bool {
 		return len(l) > 1 || counterTitle.MatchString(compact(c[0].Title))
-	},
-	func(layout, table.Columns) bool { return true },
+	}, OnlyNames},
+	{func(layout, table.Columns) bool { return true }, NoHeader},
+}
+
+// foundFile is a file with the tables to import.
+type foundFile struct {
+	*table.File
+	ruleOf map[string]int // the index into headerRules with which each sheet was read
+	// weaker contains the tables that a weaker rule finds on the unread sheets. They only describe those sheets.
+	weaker []*table.Table
 }
 
 // findTables reads a file with the strictest of the headerRules that finds a table. A weaker rule would take more lines
 // for headers: a label "Nama Guru" above the list, or a sheet of marks that repeats the pupils without their numbers.
 // A sheet that the user requires gets weaker rules until it has a table. A sheet that the user leaves out still counts,
 // so that this choice changes no other sheet.
-func (p *parser) findTables(content []byte) (file *table.File, err error) {
-	ruleOf := make(map[string]int) // index into headerRules, by sheet
-	rulesFor := func(sheet string) table.SheetRules {
-		isHeader := func(found table.Columns) bool {
-			l, _ := newLayout(p.resolve(found)) // readTable reports a field that two columns map to.
-			return l.has(nameField) && headerRules[ruleOf[sheet]](l, found)
-		}
-		return table.SheetRules{IsHeader: isHeader, NoHeader: p.choiceFor(sheet).NoHeader}
-	}
-
-	for range headerRules {
-		file, err = table.Read(content, table.Schema{
-			Field: p.field, RulesFor: rulesFor, Adjust: p.adjust, FitsRelative: p.fitsRelative, MaxRows: maxRows,
-		})
-		if err != nil {
-			return nil, err
+func (p *parser) findTables(content []byte) (file foundFile, err error) {
+	file.ruleOf = make(map[string]int)
+	for {
+		if file.File, err = p.readWith(content, file.ruleOf); err != nil {
+			return file, err
 		}
 
 		// Weaken the rule for the sheets without a table, if the whole file has no header or the user requires the
@@ -118,18 +124,50 @@ func (p *parser) findTables(content []byte) (file *table.File, err error) {
 		hasHeader := slices.ContainsFunc(file.Tables, func(t *table.Table) bool {
 			return !p.choiceFor(t.Sheet).NoHeader
 		})
-		isSettled := true
-		for _, t := range file.Unread {
-			if !hasHeader || p.choiceFor(t.Sheet).isRequired() {
-				ruleOf[t.Sheet]++
-				isSettled = false
-			}
-		}
-		if isSettled {
-			break
+		isNeeded := func(sheet string) bool { return !hasHeader || p.choiceFor(sheet).isRequired() }
+		if !weaken(file.ruleOf, file.Unread, isNeeded) {
+			file.weaker = p.findWeaker(content, file)
+			return file, nil
 		}
 	}
-	return file, nil
+}
+
+// findWeaker returns the tables that the unread sheets of a file would have if the user required them.
+func (p *parser) findWeaker(content []byte, file foundFile) (tables []*table.Table) {
+	ruleOf, unread := maps.Clone(file.ruleOf), file.Unread
+	for weaken(ruleOf, unread, func(string) bool { return true }) {
+		weaker, err := p.readWith(content, ruleOf)
+		if err != nil {
+			break // A sheet that is not imported must not refuse the file. The user gets the error on requiring it.
+		}
+		tables, unread = weaker.Tables, weaker.Unread
+	}
+	return slices.DeleteFunc(tables, func(t *table.Table) bool { return ruleOf[t.Sheet] == file.ruleOf[t.Sheet] })
+}
+
+// weaken gives the next of the headerRules to each unread sheet that is needed. It reports whether it has changed any.
+func weaken(ruleOf map[string]int, unread []*table.Table, isNeeded func(sheet string) bool) (changed bool) {
+	for _, t := range unread {
+		if isNeeded(t.Sheet) && ruleOf[t.Sheet] < len(headerRules)-1 {
+			ruleOf[t.Sheet]++
+			changed = true
+		}
+	}
+	return changed
+}
+
+// readWith reads a file with one of the headerRules for each sheet.
+func (p *parser) readWith(content []byte, ruleOf map[string]int) (*table.File, error) {
+	rulesFor := func(sheet string) table.SheetRules {
+		isHeader := func(found table.Columns) bool {
+			l, _ := newLayout(p.resolve(found)) // readTable reports a field that two columns map to.
+			return l.has(nameField) && headerRules[ruleOf[sheet]].accepts(l, found)
+		}
+		return table.SheetRules{IsHeader: isHeader, NoHeader: p.choiceFor(sheet).NoHeader}
+	}
+	return table.Read(content, table.Schema{
+		Field: p.field, RulesFor: rulesFor, Adjust: p.adjust, FitsRelative: p.fitsRelative, MaxRows: maxRows,
+	})
 }
 
 // hasWords reports whether a column's title contains more than separators and spaces.

@@ -21,13 +21,37 @@ type Sheet struct {
 	Name          string   `json:"name,omitempty"`
 	Read          bool     `json:"read"`
 	Hidden        bool     `json:"hidden,omitempty"`
+	LeftOut       LeftOut  `json:"left_out,omitempty"` // "" if the sheet is read
 	Rows          int      `json:"rows"`
+	Leavers       int      `json:"leavers,omitempty"` // rows that are skipped, because their people have left
 	FirstPerson   string   `json:"first_person,omitempty"`
 	Class         string   `json:"class,omitempty"`
 	Classes       []string `json:"classes,omitempty"`
 	FilledTwice   []string `json:"filled_twice,omitempty"` // classes that another sheet lists too
 	NoHeader      bool     `json:"no_header,omitempty"`
 	UnknownHeader string   `json:"unknown_header,omitempty"` // a header without any known title
+}
+
+// LeftOut is the reason why a sheet is not read.
+type LeftOut string
+
+// The reasons.
+const (
+	Hidden       LeftOut = "hidden"
+	NoHeader     LeftOut = "no_header"     // no line has a title for the names
+	NoIdentifier LeftOut = "no_identifier" // another sheet has identifiers, so this one may repeat its people
+	OnlyNames    LeftOut = "only_names"    // another sheet has more than names
+	ByChoice     LeftOut = "choice"        // nothing but the Mapping leaves it out
+)
+
+// RowsOf returns the outcomes of the lines of a sheet that is read.
+func (r *Report) RowsOf(s Sheet) (rows []Row) {
+	for _, row := range r.Items {
+		if row.Line != 0 && (row.Sheet == s.Name || row.Sheet == "") { // Rows name their sheet only among several.
+			rows = append(rows, row)
+		}
+	}
+	return rows
 }
 
 // sheetsOf returns the sheets of a file. A file that is no workbook has one sheet, whose name is "".
@@ -63,41 +87,51 @@ func (p *parser) checkSheetNames(file *table.File) error {
 
 // read converts all sheets of a file into entries. It returns an error if a header is invalid, or if the Mapping
 // names a title that the file lacks. Even then, p.sheets and p.columns are complete.
-func (p *parser) read(file *table.File) (wrong error) {
+func (p *parser) read(file foundFile) (wrong error) {
 	tables, unread := make(map[string][]*table.Table), make(map[string]*table.Table)
-	for _, t := range file.Tables {
+	for _, t := range slices.Concat(file.Tables, file.weaker) {
 		tables[t.Sheet] = append(tables[t.Sheet], t)
 	}
+	leftOut := make(map[string]LeftOut)
 	for _, t := range file.Unread {
-		unread[t.Sheet] = t
-		// The sheet is read although it has no table, so that its header gets an error, and the user can map its
-		// columns.
-		if t == file.Nearest || p.choiceFor(t.Sheet).isRequired() {
+		choice := p.choiceFor(t.Sheet)
+		switch {
+		case tables[t.Sheet] != nil:
+			leftOut[t.Sheet] = headerRules[file.ruleOf[t.Sheet]].failure
+		case choice.isRequired() || file.Nearest != nil && hasSameTitles(t, file.Nearest):
+			// The sheet is read although it has no table, so that its header gets an error, and the user can map its
+			// columns.
 			tables[t.Sheet] = []*table.Table{t}
+		default:
+			unread[t.Sheet] = t
 		}
 	}
 
 	// Read the sheets that have a table, and list the others.
-	for _, s := range sheetsOf(file) {
-		if s.Ignored != "" && !p.choiceFor(s.Name).isSkipped() {
-			p.ignoredSheets = append(p.ignoredSheets, s.Name)
-		}
+	for _, s := range sheetsOf(file.File) {
 		switch {
 		case tables[s.Name] != nil:
-			if err := p.addSheet(tables[s.Name], placeName(file, s.Name)); err != nil && wrong == nil {
+			err := p.addSheet(tables[s.Name], placeName(file.File, s.Name), leftOut[s.Name])
+			if err != nil && wrong == nil {
 				wrong, p.wrongSheet = err, s.Name
 			}
 			delete(tables, s.Name) // A damaged workbook may repeat a name.
 		case unread[s.Name] != nil:
-			p.sheets = append(p.sheets, Sheet{Name: s.Name, UnknownHeader: unknownHeader(unread[s.Name])})
+			header := unknownHeader(unread[s.Name])
+			p.sheets = append(p.sheets, Sheet{Name: s.Name, LeftOut: NoHeader, UnknownHeader: header})
 		case s.Ignored == invalid.HiddenSheet:
-			p.sheets = append(p.sheets, Sheet{Name: s.Name, Hidden: true})
+			p.sheets = append(p.sheets, Sheet{Name: s.Name, LeftOut: Hidden, Hidden: true})
+		}
+	}
+	for _, s := range p.sheets {
+		if !s.Read && (!p.choiceFor(s.Name).isSkipped() || p.Undecided[s.Name]) {
+			p.ignoredSheets = append(p.ignoredSheets, s.Name)
 		}
 	}
 	for _, s := range file.Skipped {
 		if !p.choiceFor(s.Sheet).isSkipped() {
 			why := invalid.New("", s.Why)
-			p.skipped = append(p.skipped, newDiagnostic(placeName(file, s.Sheet), s.Line, s.Text, why))
+			p.skipped = append(p.skipped, newDiagnostic(placeName(file.File, s.Sheet), s.Line, s.Text, why))
 		}
 	}
 
@@ -114,19 +148,28 @@ func (p *parser) read(file *table.File) (wrong error) {
 	return wrong
 }
 
-// addSheet reads the tables of one sheet. A sheet that the user leaves out is read by a parser of its own, so that the
-// report can still describe it.
-func (p *parser) addSheet(tables []*table.Table, place string) error {
-	choice := p.choiceFor(tables[0].Sheet)
+func hasSameTitles(a, b *table.Table) bool {
+	return slices.EqualFunc(a.Columns, b.Columns, func(a, b table.Column) bool { return a.Title == b.Title })
+}
+
+// addSheet reads the tables of one sheet. why is "" unless the header of the sheet leaves it out. A sheet that is left
+// out is read by a parser of its own, so that the report can still describe it.
+func (p *parser) addSheet(tables []*table.Table, place string, why LeftOut) error {
+	first := tables[0]
+	p.headers[first.Sheet] = first.Columns
+	choice := p.choiceFor(first.Sheet)
+	if why == "" && choice.isSkipped() {
+		why = ByChoice
+	}
 	target := p
-	if choice.isSkipped() {
+	if why != "" {
 		target = newParser(p.Mapping)
 		target.titles = p.titles
 	}
 
 	// Valid with an error: the form that corrects the header lists the sheet.
 	sheet, err := target.readSheet(tables, place, choice)
-	sheet.Read = !choice.isSkipped()
+	sheet.Read, sheet.LeftOut = why == "", why
 	p.sheets = append(p.sheets, sheet)
 	if !sheet.Read {
 		return nil
@@ -179,7 +222,8 @@ func unknownHeader(t *table.Table) string {
 func (s *Sheet) describe(tables []Table, entries []entry) {
 	s.Rows = len(entries)
 	if len(entries) > 0 {
-		s.FirstPerson = shorten(entries[0].user.Name)
+		first := max(0, slices.IndexFunc(entries, func(e entry) bool { return !e.hasLeft }))
+		s.FirstPerson = shorten(entries[first].user.Name)
 	}
 	if len(tables) > 0 && !slices.ContainsFunc(tables, func(t Table) bool { return t.Class != tables[0].Class }) {
 		s.Class = tables[0].Class
@@ -188,6 +232,9 @@ func (s *Sheet) describe(tables []Table, entries []entry) {
 	seen := make(map[string]bool)
 	for i := range entries {
 		e := &entries[i]
+		if e.hasLeft {
+			s.Leavers++
+		}
 		if e.hasLeft || e.role() != attendance.Student || len(e.classes) == 0 || seen[e.classes[0]] {
 			continue
 		}

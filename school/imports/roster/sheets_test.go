@@ -66,13 +66,32 @@ func TestChoicesForSheetsOverruleTheGuesses(t *testing.T) {
 func TestSheetThatIsLeftOutIsStillDescribed(t *testing.T) {
 	p, err := parse(leftoverBook(t), mappingOf(t, `{"Sheet2":{"read":false}}`, `{}`))
 	must(t, err)
-	got, err := json.Marshal(p.sheets[1:3])
+	got, err := json.Marshal(p.sheets[1:])
 	must(t, err)
 
-	const want = `[{"name":"Sheet2","read":false,"rows":1,"first_person":"Lama","class":"VII A","classes":["VII A"],` +
-		`"filled_twice":["VII A"]},{"name":"Sheet3","read":false,"rows":0,"unknown_header":"Kelas 7B"}]`
+	const want = `[{"name":"Sheet2","read":false,"left_out":"choice","rows":1,"first_person":"Lama","class":"VII A",` +
+		`"classes":["VII A"],"filled_twice":["VII A"]},` +
+		`{"name":"Sheet3","read":false,"left_out":"no_header","rows":0,"unknown_header":"Kelas 7B"},` +
+		`{"name":"Sheet4","read":false,"left_out":"no_identifier","rows":1,"first_person":"Eka","classes":["7C"]}]`
 	if string(got) != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestSheetOfBareNamesSaysWhyItIsLeftOut(t *testing.T) {
+	p, err := parse(workbook(t, [][]any{{"Nama", "Kelas"}, {"Ani", "7A"}}, [][]any{{"Nama"}, {"Budi"}}), Options{})
+	must(t, err)
+	if s := p.sheets[1]; describe(p) != "Ani 7A" || s.Read || s.LeftOut != OnlyNames || s.FirstPerson != "Budi" {
+		t.Errorf("%s, without %+v", describe(p), s)
+	}
+}
+
+func TestActivePersonUnderAHeadingForLeaversIsRefused(t *testing.T) {
+	p, err := parse([]byte("Daftar Alumni\nNama,NIS,Status\nAni,101,Lulus\nBudi,102,Aktif\nEka,103,\n"), Options{})
+	must(t, err)
+	const want = "Ani nis=101 left; Budi nis=102 !among_leavers; Eka nis=103 left"
+	if got := describe(p); got != want || p.sheets[0].Leavers != 2 {
+		t.Errorf("%s, with %d leavers; want %s", got, p.sheets[0].Leavers, want)
 	}
 }
 
