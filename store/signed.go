@@ -15,6 +15,9 @@ import (
 // report.
 func (t *Turnouts) signedCode(user uint64, a attendance.Absence) (attendance.Code, error) {
 	groups, s := a.Groups, a.Session
+	if t.Unsigned[user].Overlaps(s.Day.Only()) {
+		return 0, nil
+	}
 	// The group whose report is being read takes precedence.
 	if t.Sheet != 0 {
 		groups = slices.Concat([]uint64{t.Sheet}, groups)

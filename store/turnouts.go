@@ -21,6 +21,10 @@ type Turnouts struct {
 	// same pupil. The club's code applies in the club's report, and the class's code everywhere else.
 	Sheet uint64
 
+	// Unsigned contains, by user, the days on which the code of a signed report does not apply. The next revision uses
+	// it to drop an absence whose evidence was undone.
+	Unsigned map[uint64]attendance.DaySet
+
 	// Kept optionally returns a group's turnouts from the caller's cache. It may be nil.
 	Kept func(group uint64, day attendance.Day) (_ attendance.Turnouts, ok bool, _ error)
 

@@ -1,6 +1,6 @@
 // Package bulk runs the changes that concern a whole school: issuing cards and guardians' links (the secret URLs of
-// their child's page), moving classes up a year, ending leavers' accounts, and closing a month, which makes its reports
-// final.
+// their child's page), moving classes up a year, ending leavers' accounts, undoing an act such as an import, and
+// closing a month, which makes its reports final.
 //
 // [Submit] runs a small [Task] within the request. A large task becomes a job, and the caller later fetches the same
 // [Outcome] with [ReadOutcome]. In both cases, the commands are proposed through [access.Batch].

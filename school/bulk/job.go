@@ -39,8 +39,8 @@ type result struct {
 }
 
 // Submit runs a small task, and returns its outcome. For a large task, it starts a job and returns only the job's id.
-// The route must admit only administrators, except for IssueLinks, UnlockLinks and CloseMonth, which check their own
-// permissions.
+// The route must admit only administrators, except for IssueLinks, UnlockLinks, CloseMonth and UndoAct, which check
+// their own permissions.
 func Submit(
 	ctx context.Context, all admin.Jobs, c *access.Caller, random io.Reader, t Task, from Origin,
 ) (job string, o Outcome) {

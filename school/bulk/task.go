@@ -15,6 +15,7 @@ import (
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/reports/monthend"
 	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/undo"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -30,16 +31,23 @@ const (
 	UndoPromotions Kind = "undo"      // move them back
 	SettleLeavers  Kind = "leavers"   // end the accounts of the people who left before an upgrade
 	CloseMonth     Kind = "closing"   // make a month's reports final
+	UndoAct        Kind = "act"       // take back what one press did, such as an import
 )
 
 // Task is a change for many people. Its kind selects the fields that apply. Jobs store it as JSON.
 type Task struct {
 	Kind       Kind
-	Key        string            // idempotency key; used by Promote and UndoPromotions
+	Key        string            // idempotency key; used by Promote, UndoPromotions and UndoAct
 	Users      []uint64          // used by IssueCards, IssueLinks and UnlockLinks; for SettleLeavers, those who stay
 	Promotions people.Promotions // used by Promote
 	Classes    []uint64          // used by UndoPromotions
 	Closing    Closing           // used by CloseMonth
+	Undo       undo.Request      // used by UndoAct; Users contains the people of its plan
+}
+
+// UndoTask returns the task that carries out a request, whose plan is p.
+func UndoTask(key string, r undo.Request, p undo.Plan) Task {
+	return Task{Kind: UndoAct, Key: key, Undo: r, Users: p.Users()}
 }
 
 // Closing contains the arguments of [monthend.Close].
@@ -81,6 +89,8 @@ func (t Task) run(ctx context.Context, c *access.Caller, random io.Reader) (o Ou
 		o.Err = people.SettleLeavers(ctx, c, t.Users)
 	case CloseMonth:
 		o = t.Closing.run(ctx, c)
+	case UndoAct:
+		o.Err = undo.Run(ctx, c, t.Key, t.Undo)
 	default:
 		o.Err = fmt.Errorf("%w: unknown kind of task %q", jobs.ErrPermanent, t.Kind)
 	}

@@ -49,7 +49,7 @@ func FindBatch(s *access.Scope, id uint64) (Batch, error) {
 	}
 	var visible []attendance.Fact
 	for _, f := range all {
-		switch err = checkView(s, f); {
+		switch err = CheckView(s, f); {
 		case err == nil:
 			visible = append(visible, Shown(s, f))
 		case !problem.IsCode(err, problem.CodeForbidden):
@@ -129,7 +129,7 @@ func changeBatch(
 		}
 		b.Seq = min(b.Seq, old.Seq) // a higher seq could name a later version than the one that is authorized
 
-		if result.Outcome, err = answered(s, c, key, b); err != nil {
+		if result.Outcome, err = Answered(s, c, key, b); err != nil {
 			return err
 		}
 		if !result.Outcome.Replayed {

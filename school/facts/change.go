@@ -169,7 +169,7 @@ func decideWith(
 				return err
 			}
 		}
-		if result.Outcome, err = answered(s, c, key, b); err != nil || result.Outcome.Replayed {
+		if result.Outcome, err = Answered(s, c, key, b); err != nil || result.Outcome.Replayed {
 			return err
 		}
 		if err := checkChange(s, old.Content, put.Content); err != nil {
@@ -191,9 +191,9 @@ func decideWith(
 	return access.DetailOf[attendance.Fact](ctx, c, key, result)
 }
 
-// answered returns the outcome of an earlier request with the same idempotency key, or zero if the key is unused. If
+// Answered returns the outcome of an earlier request with the same idempotency key, or zero if the key is unused. If
 // that request was refused, answered also returns its problem.
-func answered(s *access.Scope, c *access.Caller, key string, b attendance.Body) (attendance.Outcome, error) {
+func Answered(s *access.Scope, c *access.Caller, key string, b attendance.Body) (attendance.Outcome, error) {
 	first, known, err := s.Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: b})
 	switch {
 	case errors.Is(err, store.ErrKeyReused):
@@ -207,7 +207,7 @@ func answered(s *access.Scope, c *access.Caller, key string, b attendance.Body) 
 
 // revise stores the revisions of closed months after a change about some users.
 func revise(ctx context.Context, c *access.Caller, key string, closed []recap.Selection, users ...uint64) error {
-	if err := recap.Revise(ctx, c, users, closed); err != nil {
+	if err := recap.Revise(ctx, c, recap.Cause{Users: users}, closed); err != nil {
 		const detail = "The change is stored. Send it again under the same idempotency key, or close the month again, to store its revision."
 		return problem.NotDone(key, problem.New(problem.CodePartlyDone, detail).Because(err))
 	}

@@ -22,7 +22,7 @@ var (
 	errClosed        = problem.New(problem.CodeMonthClosed, "Ask an administrator.")
 	errClosedLongAgo = problem.Forbidden(problem.RuleClosedMonth,
 		"Extended permissions end when a month is closed. Ask an administrator.")
-	errClosedDeletion = problem.New(problem.CodeMonthClosed, "A deletion has no reason. Enter a correction instead.")
+	errClosedDeletion = problem.New(problem.CodeMonthClosed, "A deletion has no reason. Undo the entry instead.")
 )
 
 // closedMonths returns the closed months in which the given facts set attendance codes. All facts are about one user,
@@ -69,22 +69,31 @@ func daysOf(s *access.Scope, c attendance.Content) (attendance.DayRange, error) 
 	return days, nil
 }
 
+// ChangedMonths returns the closed months that replacing a note or a correction affects. Either version may be nil.
+//
+// A note may reach into a closed month and still be changed, as long as its effect on that month stays the same.
+func ChangedMonths(s *access.Scope, old, changed attendance.Content) ([]recap.Selection, error) {
+	_, months, err := closedMonths(s, old, changed)
+	after, isNote := changed.(attendance.Note)
+	if err != nil || !isNote {
+		return months, err
+	}
+	differs, err := differIn(s, months, as[attendance.Note](old), after)
+	if err != nil || !differs {
+		return nil, err
+	}
+	return months, nil
+}
+
 // checkClosed returns a problem if a change affects a closed month, unless an administrator makes it and gives a new
 // reason. A deletion cannot carry a reason, so it is refused.
 func checkClosed(s *access.Scope, old, changed attendance.Content) error {
-	_, months, err := closedMonths(s, old, changed)
-	if err != nil {
-		return err
-	}
-	// A note may reach into a closed month and still be changed, as long as its effect on that month stays the same.
-	before, after := as[attendance.Note](old), as[attendance.Note](changed)
-	isNote, isAffected := after.UserID != 0, len(months) > 0
-	if isNote {
-		isAffected, err = differIn(s, months, before, after)
-	}
+	months, err := ChangedMonths(s, old, changed)
+	before := as[attendance.Note](old)
+	after, isNote := changed.(attendance.Note)
 
 	switch {
-	case err != nil || !isAffected:
+	case err != nil || len(months) == 0:
 		return err
 	case s.Viewer.Role != attendance.Admin && old == nil && needsWiderRights(s, changed):
 		return errClosedLongAgo

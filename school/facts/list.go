@@ -29,14 +29,14 @@ func findStored(s *access.Scope, ref Ref) (attendance.Fact, error) {
 	if err != nil {
 		return f, err
 	}
-	return f, checkView(s, f)
+	return f, CheckView(s, f)
 }
 
 // Sees reports whether the caller may see a fact.
-func Sees(s *access.Scope, f attendance.Fact) bool { return checkView(s, f) == nil }
+func Sees(s *access.Scope, f attendance.Fact) bool { return CheckView(s, f) == nil }
 
-// checkView returns an error unless the caller may see a fact. Guardians and lessons have rules of their own.
-func checkView(s *access.Scope, f attendance.Fact) error {
+// CheckView returns an error unless the caller may see a fact. Guardians and lessons have rules of their own.
+func CheckView(s *access.Scope, f attendance.Fact) error {
 	if f.Kind() == attendance.GuardianFact {
 		return s.NeedGuardians(f.Subject())
 	}

@@ -29,6 +29,11 @@ func MayChange(s *access.Scope, old, changed attendance.Content) bool {
 
 // checkChange returns a problem unless the caller may replace old by changed.
 func checkChange(s *access.Scope, old, changed attendance.Content) error {
+	return cmp.Or(CheckPermission(s, old, changed), checkClosed(s, old, changed))
+}
+
+// CheckPermission returns a problem unless the caller may replace old by changed in a month that is open.
+func CheckPermission(s *access.Scope, old, changed attendance.Content) error {
 	// The note is the caller's own, and is not a ruling. The caller may delete or withdraw it, unless a guardian sent
 	// it.
 	if own, ok := old.(attendance.Note); ok && own.UserID == s.Viewer.ID && !attendance.IsRuling(own) {
@@ -44,20 +49,16 @@ func checkChange(s *access.Scope, old, changed attendance.Content) error {
 	}
 	// If only the last day of a note moves, the caller needs permission only for the days that are added or removed.
 	if days, ok := movedEnd(old, changed); ok {
-		return cmp.Or(
-			checkRight(s, days), checkColleague(s, old, changed), checkStart(s, old, changed),
-			checkClosed(s, old, changed),
-		)
+		return cmp.Or(checkRight(s, days), checkColleague(s, old, changed), checkStart(s, old, changed))
 	}
 	// The principal may approve or reject a request of the staff without any further permission.
 	if decides, err := isPrincipalsDecision(s, old, changed); decides || err != nil {
-		return cmp.Or(err, checkClosed(s, old, changed))
+		return err
 	}
 	// Otherwise the caller needs permission for both versions. checkStart keeps the start of a note from moving by
-	// accident, and checkClosed protects the months whose reports are signed.
+	// accident.
 	return cmp.Or(
 		checkRight(s, old), checkRight(s, changed), checkColleague(s, old, changed), checkStart(s, old, changed),
-		checkClosed(s, old, changed),
 	)
 }
 

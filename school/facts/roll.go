@@ -48,7 +48,7 @@ func attemptRoll(
 	var result cluster.Result
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		s.MarkChecked() // Callers may see their own earlier decision.
-		result.Outcome, err = answered(s, c, key, attendance.PutRoll{Request: request})
+		result.Outcome, err = Answered(s, c, key, attendance.PutRoll{Request: request})
 		if err != nil || result.Outcome.Replayed {
 			return err
 		}

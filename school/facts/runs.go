@@ -70,7 +70,7 @@ func checkNewNotes(ctx context.Context, s *access.Scope, c *access.Caller, key s
 	s.MarkChecked() // Callers may see their own earlier decision.
 	var change replacement
 	for i, n := range all {
-		first, err := answered(s, c, RunKey(key, i), attendance.PutFact{Content: n})
+		first, err := Answered(s, c, RunKey(key, i), attendance.PutFact{Content: n})
 		if err != nil {
 			return err
 		}

@@ -186,29 +186,46 @@ func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.DayRange) (mont
 		return nil, err
 	}
 	for _, group := range slices.Sorted(maps.Keys(groups)) {
-		for month := days.Since.Month(); month.Since < days.Until; month = month.Until.Month() {
-			if groups[group].Overlaps(month) && tx.CountClosings(group, month) > 0 {
-				months = append(months, Selection{GroupID: group, Days: month, View: Days})
-			}
-		}
+		months = append(months, ClosedMonthsOfGroup(tx, group, groups[group])...)
 	}
 	return months, nil
 }
 
-// Revise closes months again after a note or correction has changed the results of users. The new revisions need no
-// reason, because the note or correction has its own. Revise skips a sheet on which the results of other people have
-// changed too, and an unfinished month.
+// ClosedMonthsOfGroup returns a group's closed months that overlap days, which must have an end.
+func ClosedMonthsOfGroup(tx *store.ReadTx, group uint64, days attendance.DaySet) (months []Selection) {
+	if len(days) == 0 {
+		return nil
+	}
+	for month := days[0].Since.Month(); month.Since < days[len(days)-1].Until; month = month.Until.Month() {
+		if days.Overlaps(month) && tx.CountClosings(group, month) > 0 {
+			months = append(months, Selection{GroupID: group, Days: month, View: Days})
+		}
+	}
+	return months
+}
+
+// Cause is the change for which closed months are revised.
+type Cause struct {
+	Users  []uint64 // the people whose results it may have changed
+	Reason string   // "" for a note or a correction, which has its own
+
+	// Unsigned contains, by user, the days whose evidence was taken back; see [store.Turnouts].
+	Unsigned map[uint64]attendance.DaySet
+}
+
+// Revise closes months again after a change. It skips a sheet on which the results of other people have changed too,
+// and an unfinished month.
 //
 // If the last revision has no minutes worked, the new revision has none either: minutes that are computed today may
 // differ from those on the signed paper.
-func Revise(ctx context.Context, c *access.Caller, users []uint64, months []Selection) error {
+func Revise(ctx context.Context, c *access.Caller, cause Cause, months []Selection) error {
 	for _, sel := range months {
-		sheets, err := readDecided(ctx, c, reader{Selection: sel})
+		sheets, err := readDecided(ctx, c, reader{Selection: sel, unsigned: cause.Unsigned})
 		if err != nil {
 			return err
 		}
-		if s := sheets[0]; s.HasChanged() && !s.IsUnfinished() && !s.differsBeyond(users) {
-			if _, err := storeRevision(ctx, c, s, ""); err != nil {
+		if s := sheets[0]; s.HasChanged() && !s.IsUnfinished() && !s.differsBeyond(cause.Users) {
+			if _, err := storeRevision(ctx, c, s, cause.Reason); err != nil {
 				return err
 			}
 		}

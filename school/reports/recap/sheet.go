@@ -89,12 +89,14 @@ func (s Sheet) next() attendance.Closing {
 	return x
 }
 
-// differsBeyond reports whether the sheet differs from its last revision, ignoring the results of the given users.
+// differsBeyond reports whether the sheet differs from its last revision, ignoring the lines of the given users.
 func (s Sheet) differsBeyond(users []uint64) bool {
+	others := func(x attendance.Closing) []attendance.Line {
+		isIgnored := func(l attendance.Line) bool { return slices.Contains(users, l.UserID) }
+		return slices.DeleteFunc(slices.Clone(x.Lines), isIgnored)
+	}
 	last := s.Revisions[len(s.Revisions)-1]
-	return !slices.EqualFunc(last.Lines, s.next().Lines, func(a, b attendance.Line) bool {
-		return last.Vouches(a, b) || (a.UserID == b.UserID && slices.Contains(users, a.UserID))
-	})
+	return !slices.EqualFunc(others(last), others(s.next()), last.Vouches)
 }
 
 // MaxLetters limits the attendance codes ("letters") in one request: the number of people times the number of days. It
@@ -133,6 +135,7 @@ func (r reader) read(s *access.Scope) (sheets []Sheet, err error) {
 		return nil, err
 	}
 	r.turnouts = s.Turnouts(r.Days, s.Now())
+	r.turnouts.Unsigned = r.unsigned
 	if r.principal, err = SigningPrincipals(s.ReadTx, r.Days.Until-1); err != nil {
 		return nil, err
 	}
@@ -173,6 +176,8 @@ type reader struct {
 	toClose   bool                        // the sheets are read for Close, so departments need their minutes
 	turnouts  *store.Turnouts             // computes the attendance codes
 	principal []attendance.User           // the principals who sign the sheets
+
+	unsigned map[uint64]attendance.DaySet // see Cause
 }
 
 func (r reader) isPupil() bool { return r.Reach() == access.Own }

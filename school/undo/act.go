@@ -1,0 +1,165 @@
+package undo
+
+import (
+	"errors"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
+)
+
+// This file finds an act, and decides who may undo it.
+
+var (
+	errNoAct      = problem.NotFound("The event belongs to nothing that can be undone.")
+	errAdminsOnly = problem.Forbidden(problem.RuleAdminsOnly,
+		"Only administrators undo an import, a departure or a removal.")
+	errOldRollCall = problem.Forbidden(problem.RuleRecentDays,
+		"That day is too long ago for a teacher's roll call. Ask an administrator.")
+	errClosed = problem.New(problem.CodeMonthClosed, "An administrator can undo it, with a reason.")
+)
+
+// Act is an act with what it is about.
+type Act struct {
+	store.Act
+
+	UserID  uint64              // the person of an entry
+	GroupID uint64              // the group of a roll call
+	Days    attendance.DayRange // the days of an entry, a roll call or leave for a group
+}
+
+// isAboutAccounts reports whether the acts of a kind change accounts and memberships, as only administrators may.
+func isAboutAccounts(kind attendance.ActKind) bool {
+	return kind == attendance.ImportAct || kind == attendance.DepartureAct || kind == attendance.RemovalAct
+}
+
+// Find returns the act of the event seq, or a problem unless the caller may see that act.
+func Find(s *access.Scope, seq uint64) (Act, error) {
+	s.MarkChecked()
+	stored, err := s.ActOf(seq)
+	if errors.Is(err, store.ErrNotFound) {
+		return Act{}, errNoAct
+	}
+	if err != nil {
+		return Act{}, err
+	}
+
+	act := Act{Act: stored}
+	if isAboutAccounts(act.Kind) {
+		if s.Viewer.Role != attendance.Admin {
+			return Act{}, errAdminsOnly
+		}
+		return act, nil
+	}
+	first, err := s.Event(act.ID)
+	if err != nil {
+		return Act{}, err
+	}
+	if act.Kind == attendance.EntryAct {
+		act.UserID = first.DataSubject()
+	}
+
+	if tap, isCheckIn := first.Detail.(attendance.Tap); isCheckIn {
+		act.Days = tap.Day.Only()
+		return act, s.ToView(act.Days).NeedSome(tap.UserID, act.Days)
+	}
+	f, isFact := first.Detail.(attendance.Fact)
+	if !isFact {
+		return Act{}, errNoAct
+	}
+	call, _ := f.Content.(attendance.RollCall)
+	act.GroupID, act.Days = call.GroupID, f.Days()
+	return act, facts.CheckView(s, f)
+}
+
+// Offered reports whether the caller gets the button that undoes the act of the event seq. It is false if the event
+// belongs to no such act, or if nothing of the act can be reverted. s must not have been widened, as by
+// [access.Scope.ToView].
+//
+// It suits a list: it never plans an act that may concern the whole school.
+func Offered(s *access.Scope, seq uint64) (bool, error) {
+	if s.Viewer.Role != attendance.Admin && s.Viewer.Role != attendance.Teacher {
+		return false, nil
+	}
+	act, err := Find(s, seq)
+	if err != nil || act.IsUndone() {
+		return false, ignoreRefusal(err)
+	}
+	if isAboutAccounts(act.Kind) {
+		return true, nil
+	}
+	p, err := plan(s, act)
+	if err != nil {
+		return false, ignoreRefusal(err)
+	}
+	return p.Reverted() > 0, nil
+}
+
+// ignoreRefusal returns err, unless it only says that the caller cannot undo an act.
+func ignoreRefusal(err error) error {
+	if p := new(problem.Problem); errors.As(err, &p) && p.IsRefusal() {
+		return nil
+	}
+	return err
+}
+
+// checkRevert returns a problem unless the caller may make a revert, apart from closed months.
+func checkRevert(s *access.Scope, x store.Revert) error {
+	if x.IsRulingAbout(s.Viewer.ID) {
+		return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.OwnCase})
+	}
+	if s.Viewer.Role == attendance.Admin {
+		return nil
+	}
+
+	switch c := contentOf(x).(type) {
+	case attendance.Note, attendance.Correction:
+		return facts.CheckPermission(s, x.After.Fact.Content, x.Before.Fact.Content)
+	case attendance.RollCall:
+		return checkRollCall(s, c)
+	case attendance.Observation:
+		if !c.IsOfRoll() { // Saving the roll call has marked its teacher present.
+			return nil
+		}
+		return checkDay(s, c.UserID, c.Day)
+	}
+	if tap, isCheckIn := x.After.CheckIn.Detail.(attendance.Tap); isCheckIn {
+		return checkDay(s, tap.UserID, tap.Day)
+	}
+	return errAdminsOnly
+}
+
+// checkDay returns a problem unless the caller may correct a user's day.
+func checkDay(s *access.Scope, user uint64, day attendance.Day) error {
+	return facts.CheckPermission(s, nil, attendance.Correction{UserID: user, Day: day})
+}
+
+// checkRollCall returns a problem unless the caller may take a roll call, apart from closed months.
+func checkRollCall(s *access.Scope, call attendance.RollCall) error {
+	g, err := s.AnyGroup(call.GroupID)
+	if err != nil {
+		return err
+	}
+	if call.Day < s.EarliestDayOfGroup(g) {
+		return errOldRollCall
+	}
+	members, err := s.MembersDuring(g.ID, call.Days())
+	if err != nil {
+		return err
+	}
+	mine, err := s.ToChangeFor(call.Days(), members...)
+	if err != nil {
+		return err
+	}
+	return mine.NeedGroupDuring(g.ID, call.Days())
+}
+
+// contentOf returns a version of the fact that x reverts, or nil if x is about no fact.
+func contentOf(x store.Revert) attendance.Content {
+	if x.After.Fact.Content != nil {
+		return x.After.Fact.Content
+	}
+	return x.Before.Fact.Content
+}

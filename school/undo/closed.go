@@ -1,0 +1,179 @@
+package undo
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/store"
+)
+
+// A closed month has a signed report for each group, and a later change stores a revision of that report. This file
+// finds the closed months that an undo affects. Before the undo, it reads them from the plan. Afterwards the plan is
+// empty, so it reads them from the undo's events, which also works for a retry.
+
+// closedMonths collects closed months.
+type closedMonths struct {
+	s     *access.Scope
+	past  attendance.DayRange // the days that may be in a closed month
+	found map[recap.Selection]bool
+}
+
+func newClosedMonths(s *access.Scope) closedMonths {
+	return closedMonths{s, attendance.DayRange{Until: s.Today() + 1}, make(map[recap.Selection]bool)}
+}
+
+// list returns the months, ascending, and within a month by group.
+func (m closedMonths) list() []recap.Selection {
+	return slices.SortedFunc(maps.Keys(m.found), func(a, b recap.Selection) int {
+		return cmp.Or(cmp.Compare(a.Days.Since, b.Days.Since), cmp.Compare(a.GroupID, b.GroupID))
+	})
+}
+
+func (m closedMonths) add(months []recap.Selection) {
+	for _, month := range months {
+		m.found[month] = true
+	}
+}
+
+// addGroup adds a group's closed months that overlap the days.
+func (m closedMonths) addGroup(group uint64, days ...attendance.DayRange) {
+	m.add(recap.ClosedMonthsOfGroup(m.s.ReadTx, group, attendance.DaySet(days).Within(m.past)))
+}
+
+// addUser adds the closed months in which a user's days count.
+func (m closedMonths) addUser(user uint64, days ...attendance.DayRange) error {
+	for _, p := range attendance.DaySet(days).Within(m.past) {
+		months, err := recap.ClosedMonths(m.s.ReadTx, user, p)
+		if err != nil {
+			return err
+		}
+		m.add(months)
+	}
+	return nil
+}
+
+// addRevert adds the closed months that a revert affects.
+func (m closedMonths) addRevert(x store.Revert) error {
+	switch contentOf(x).(type) {
+	case attendance.Note, attendance.Correction:
+		months, err := facts.ChangedMonths(m.s, x.After.Fact.Content, x.Before.Fact.Content)
+		m.add(months)
+		return err
+	case attendance.RollCall:
+		m.addGroup(x.GroupID, x.Days...)
+		return nil
+	}
+	if x.Kind != store.MembershipRevert {
+		return m.addUser(x.UserID, x.Days...)
+	}
+
+	for i, restored := range x.Before.Memberships {
+		if restored.Part == store.Member {
+			m.addGroup(restored.Group, restored.Days.Differences(x.After.Memberships[i].Days)...)
+		}
+	}
+	return nil
+}
+
+// revisions contains what the events of an undo have changed in closed months.
+type revisions struct {
+	closedMonths
+	recap.Cause
+
+	since attendance.Day // the day of the act
+}
+
+// maxStepGap bounds the search for the earlier steps of an interrupted undo, in events: some days of a large school.
+// A month that only an even earlier step has changed stays a draft, until an administrator closes it again.
+const maxStepGap = 50_000
+
+// readRevisions returns the revisions that an undo needs. last is the seq of its last step. It returns none if that
+// step has no reason, because a change in a closed month requires one.
+func readRevisions(s *access.Scope, last uint64) (recap.Cause, []recap.Selection, error) {
+	decision, err := s.Event(last)
+	step, _ := decision.Detail.(attendance.UndoStep)
+	if err != nil || step.Reason == "" || s.Viewer.Role != attendance.Admin {
+		return recap.Cause{}, nil, err
+	}
+	act, err := s.ActOf(step.Act)
+	if err != nil {
+		return recap.Cause{}, nil, err
+	}
+
+	r := revisions{closedMonths: newClosedMonths(s)}
+	r.Reason = input.Shorten(step.Reason, attendance.MaxName-len("…")) // A revision has less room.
+	r.Unsigned = make(map[uint64]attendance.DaySet)
+	r.since, _ = s.Params().Zone.Day(act.At)
+	for seq := last; seq > act.ID && decision.Seq-seq <= maxStepGap; seq-- {
+		e, err := s.Event(seq)
+		if err != nil {
+			return recap.Cause{}, nil, err
+		}
+		if earlier, _ := e.Detail.(attendance.UndoStep); earlier.Act == act.ID {
+			decision = e
+		} else if IsPartOf(decision, e) {
+			err = r.addEvent(e)
+		}
+		if err != nil {
+			return recap.Cause{}, nil, err
+		}
+	}
+	r.Users = attendance.Union(r.Users, nil)
+	return r.Cause, r.list(), nil
+}
+
+// IsPartOf reports whether e is about a change that a step of an undo has reverted. e must precede the step's decision.
+func IsPartOf(decision, e attendance.Event) bool {
+	step, isStep := decision.Detail.(attendance.UndoStep)
+	// The duplicates of a withdrawn check-in are decided again, on behalf of their own senders.
+	tap, _ := e.Detail.(attendance.Tap)
+	isOwn := e.Principal == decision.Principal || tap.ReviewOf != 0 && tap.UserID == step.UserID
+	return isStep && isOwn && e.Index == decision.Index && e.Key == ""
+}
+
+// addEvent adds what one event of the undo has changed.
+func (r *revisions) addEvent(e attendance.Event) error {
+	effect := e.Effect(r.s.Params().Zone)
+	switch d := e.Detail.(type) {
+	case attendance.MembershipChange:
+		r.Users = append(r.Users, d.Users...)
+		r.addGroup(d.GroupID, d.Since.Onwards())
+		return nil
+	case attendance.UserChange: // Only a membership reaches back before the act.
+		effect = attendance.Effect{Users: []uint64{d.User.ID}, Days: r.since.Onwards()}
+	case attendance.Fact:
+		r.unsign(d)
+	}
+
+	users, err := r.s.UsersOf(effect)
+	if err != nil {
+		return err
+	}
+	r.Users = append(r.Users, users...)
+	for _, user := range users {
+		if err := r.addUser(user, effect.Days); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// unsign records the absences that a fact has stated. A signed report would otherwise keep them.
+func (r *revisions) unsign(f attendance.Fact) {
+	var users []uint64
+	switch c := f.Content.(type) {
+	case attendance.Observation, attendance.Correction:
+		users = []uint64{f.Subject()}
+	case attendance.RollCall:
+		users = c.Missing
+	}
+	for _, user := range users {
+		r.Unsigned[user] = r.Unsigned[user].With(f.Days())
+	}
+}

@@ -1,0 +1,188 @@
+package undo
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Plan describes what undoing an act would do now. The plan of an undone act has no changes.
+type Plan struct {
+	Act
+	Changes []Change
+	Closed  []recap.Selection // the closed months that the undo affects
+}
+
+// Change is one thing that an undo reverts, or that stays.
+type Change struct {
+	What    What
+	UserID  uint64 // 0 for a roll call or a group, and for a person whom the caller may not see
+	GroupID uint64 // the group of a roll call, the group that is deleted, or the first to which a person returns
+	Stays   bool   // it has changed since the act, so the undo leaves it
+}
+
+// What is the subject of a [Change]. The values appear in the API.
+type What string
+
+// The subjects of changes.
+const (
+	Departure  What = "departure"  // whether and until when a person is at the school
+	Class      What = "class"      // a pupil returns to a class
+	Membership What = "membership" // any other change of a person's groups
+	Account    What = "account"    // a person's name, role or numbers
+	Person     What = "person"     // a person whom the act created is removed
+	Group      What = "group"      // a group that the act created is deleted
+	RollCall   What = "roll_call"
+	Mark       What = "mark" // what a roll call says about one person
+	CheckIn    What = "check_in"
+	Note       What = "note"
+	Correction What = "correction"
+	Duty       What = "duty"
+	Guardian   What = "guardian"
+	Totals     What = "earlier_totals"
+)
+
+// Whats has all subjects, in the order in which a page lists them.
+var Whats = []What{
+	Departure, Class, Membership, Account, Person, Group, RollCall, Mark, CheckIn, Note, Correction, Duty, Guardian,
+	Totals,
+}
+
+var whatOfFact = map[attendance.FactKind]What{
+	attendance.RollCallFact: RollCall, attendance.ObservationFact: Mark, attendance.NoteFact: Note,
+	attendance.CorrectionFact: Correction, attendance.DutyFact: Duty, attendance.GuardianFact: Guardian,
+	attendance.EarlierTotalsFact: Totals,
+}
+
+// Read returns the plan for the act of the event seq, or a problem unless the caller may undo that act.
+func Read(s *access.Scope, seq uint64) (Plan, error) {
+	act, err := Find(s, seq)
+	if err != nil {
+		return Plan{}, err
+	}
+	return plan(s, act)
+}
+
+// plan implements Read for an act that the caller may see.
+func plan(s *access.Scope, act Act) (Plan, error) {
+	reverts, err := s.PlanUndo(act.Act)
+	if err != nil {
+		return Plan{}, err
+	}
+
+	p, closed := Plan{Act: act}, newClosedMonths(s)
+	for _, x := range reverts {
+		change, err := describe(s, x)
+		if err != nil {
+			return Plan{}, err
+		}
+		p.Changes = append(p.Changes, change)
+		if x.Stays {
+			continue
+		}
+		if err := checkRevert(s, x); err != nil {
+			return Plan{}, err
+		}
+		if err := closed.addRevert(x); err != nil {
+			return Plan{}, err
+		}
+	}
+
+	p.Closed = closed.list()
+	if len(p.Closed) > 0 && s.Viewer.Role != attendance.Admin {
+		return Plan{}, errClosed
+	}
+	return p, nil
+}
+
+// describe returns a revert as the caller may see it.
+func describe(s *access.Scope, x store.Revert) (Change, error) {
+	what, err := whatOf(s.ReadTx, x)
+	if err != nil {
+		return Change{}, err
+	}
+	c := Change{What: what, UserID: x.UserID, GroupID: x.GroupID, Stays: x.Stays}
+	if c.UserID == 0 || s.Sees(c.UserID) {
+		return c, nil
+	}
+
+	for _, days := range x.Days {
+		days = s.Narrow(days)
+		if err := s.ToView(days).NeedSome(c.UserID, days); !problem.IsCode(err, problem.CodeForbidden) {
+			return c, err
+		}
+	}
+	c.UserID = 0
+	return c, nil
+}
+
+func whatOf(tx *store.ReadTx, x store.Revert) (What, error) {
+	switch x.Kind {
+	case store.FactRevert:
+		return whatOfFact[contentOf(x).Kind()], nil
+	case store.CheckInRevert:
+		return CheckIn, nil
+	case store.PersonRevert:
+		return Person, nil
+	case store.GroupRevert:
+		return Group, nil
+	case store.AccountRevert:
+		if keepsAtSchool(x) {
+			return Departure, nil
+		}
+		return Account, nil
+	}
+
+	if x.GroupID == 0 {
+		return Membership, nil
+	}
+	g, err := tx.AnyGroup(x.GroupID)
+	isPupil := slices.ContainsFunc(x.Before.Memberships, func(m store.Membership) bool {
+		return m.Group == g.ID && m.Part == store.Member
+	})
+	if isPupil && g.Kind == attendance.Class {
+		return Class, err
+	}
+	return Membership, err
+}
+
+// keepsAtSchool reports whether the revert of an account gives its user days back, or cancels a last day.
+func keepsAtSchool(x store.Revert) bool {
+	before, after := x.Before, x.After
+	hasLastDay := func(u attendance.User) bool { return !u.Active || u.PlannedLastDay() != 0 }
+	return len(after.Inactive.Minus(before.Inactive)) > 0 || hasLastDay(after.User) && !hasLastDay(before.User)
+}
+
+// Reverted returns the number of changes that the undo reverts.
+func (p Plan) Reverted() (n int) {
+	for _, c := range p.Changes {
+		if !c.Stays {
+			n++
+		}
+	}
+	return n
+}
+
+// Users returns the people whom the plan names, ascending.
+func (p Plan) Users() (ids []uint64) {
+	for _, c := range p.Changes {
+		if c.UserID != 0 {
+			ids = append(ids, c.UserID)
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
+// IsSmall reports whether a page may undo the act without showing the plan first: the act is about one person, all of
+// it is reverted, and no reason is needed.
+func (p Plan) IsSmall() bool {
+	if p.Kind == attendance.RollCallAct || p.Kind == attendance.ImportAct {
+		return false
+	}
+	return len(p.Users()) == 1 && p.Reverted() == len(p.Changes) && len(p.Closed) == 0
+}

@@ -1,0 +1,159 @@
+package undo
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Request asks to undo an act. Jobs store it as JSON.
+type Request struct {
+	Seq    uint64 // any event of the act
+	Reason string // required for a closed month
+}
+
+// ReadReason returns the reason in a request's body, or "".
+func ReadReason(in *input.Body) (string, error) {
+	reason, _ := in.Text("reason", attendance.MaxText)
+	return reason, in.Done()
+}
+
+// Prepare returns the plan of a request from the newest state, or the problem with which [Run] would refuse it.
+func Prepare(ctx context.Context, c *access.Caller, r Request) (p Plan, err error) {
+	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		p, err = Read(s, r.Seq)
+		return err
+	})
+	if err != nil {
+		return Plan{}, err
+	}
+	return p, p.Check(r)
+}
+
+// Check returns a problem unless a request has a valid reason, or needs none.
+func (p Plan) Check(r Request) error {
+	if len(p.Closed) > 0 && r.Reason == "" {
+		return problem.InvalidField("reason", invalid.Missing)
+	}
+	return attendance.CheckText("reason", r.Reason, attendance.MaxText)
+}
+
+// Run undoes an act, and revises the closed months that this changes. key is the request's idempotency key. Run reports
+// to [access.Caller.Progress].
+//
+// After an error, a part of the act may be undone. Repeating the call then does the rest, under any key.
+func Run(ctx context.Context, c *access.Caller, key string, r Request) error {
+	p, err := Prepare(ctx, c, r)
+	if err != nil {
+		return problem.NotDone(key, err)
+	}
+	last := p.Undone
+	if p.IsUndone() {
+		err = noteRetry(ctx, c, key, attendance.Undo{Seq: p.ID, Reason: r.Reason})
+	} else {
+		last, err = revert(ctx, c, key, p, r.Reason)
+	}
+	if err != nil {
+		return problem.NotDone(key, err)
+	}
+
+	if err := revise(ctx, c, last); err != nil {
+		const detail = "The act is undone. Send the request again to store the revisions of its closed months."
+		return problem.NotDone(key, problem.New(problem.CodePartlyDone, detail).Because(err))
+	}
+	return nil
+}
+
+// noteRetry records that the request is a retry, if its idempotency key has undone the act.
+func noteRetry(ctx context.Context, c *access.Caller, key string, body attendance.Undo) error {
+	_, err := c.Read(ctx, cluster.Read{MinIndex: c.Trace().Index}, func(s *access.Scope) error {
+		_, err := facts.Answered(s, c, key, body)
+		return err
+	})
+	return err
+}
+
+// revert proposes the steps of an undo, and returns the seq of the last one. The first step has the idempotency key.
+func revert(ctx context.Context, c *access.Caller, key string, p Plan, reason string) (last uint64, _ error) {
+	body := attendance.Undo{Seq: p.ID, Reason: reason}
+	result, err := c.Change(ctx, key, body)
+	for done := 0; err == nil; result, err = c.Step(ctx, body) {
+		step, err := access.DetailOf[attendance.UndoStep](ctx, c, key, result)
+		if err != nil || step.IsLast {
+			return result.Outcome.Seq, err
+		}
+		done += int(step.Reverted + step.Stayed)
+		if c.Progress != nil {
+			c.Progress(min(done, len(p.Changes)), len(p.Changes))
+		}
+		last = result.Outcome.Seq
+	}
+
+	if last != 0 && !problem.Of(err).IsRefusal() {
+		const detail = "A part is undone. Send the request again to undo the rest."
+		return 0, problem.New(problem.CodePartlyDone, detail).Because(err)
+	}
+	return 0, err
+}
+
+// revise stores the revisions that the undo with the last step last needs, and that are not stored yet.
+func revise(ctx context.Context, c *access.Caller, last uint64) error {
+	var cause recap.Cause
+	var months []recap.Selection
+	_, err := c.Read(ctx, cluster.Read{MinIndex: c.Trace().Index}, func(s *access.Scope) (err error) {
+		cause, months, err = readRevisions(s, last)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return recap.Revise(ctx, c, cause, months)
+}
+
+// DeleteRollCall undoes all saves of the roll call with an id.
+func DeleteRollCall(ctx context.Context, c *access.Caller, key string, id uint64) error {
+	var r Request
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		r.Seq, err = findRollCall(s, key, id)
+		return err
+	})
+	if err != nil {
+		return problem.NotDone(key, err)
+	}
+	return Run(ctx, c, key, r)
+}
+
+// findRollCall returns the seq of a save of a roll call. For a retry, the roll call is gone, and the decision under the
+// idempotency key leads to it.
+func findRollCall(s *access.Scope, key string, id uint64) (uint64, error) {
+	call, notFound := s.Fact(attendance.RollCallFact, id)
+	if !errors.Is(notFound, store.ErrNotFound) {
+		return call.Seq, notFound
+	}
+
+	row, isKnown, err := s.Key(s.Principal(), key)
+	if err != nil || !isKnown {
+		return 0, cmp.Or(err, notFound)
+	}
+	decision, err := s.Event(row.Seq)
+	step, isStep := decision.Detail.(attendance.UndoStep)
+	if err != nil || !isStep {
+		return 0, cmp.Or(err, notFound)
+	}
+	first, err := s.Event(step.Act)
+	call, _ = first.Detail.(attendance.Fact)
+	if err != nil || step.Kind != attendance.RollCallAct || call.ID != id {
+		return 0, cmp.Or(err, notFound)
+	}
+	return step.Act, nil
+}
