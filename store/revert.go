@@ -308,6 +308,9 @@ func (p *planner) planFact(c *factChange) ([]Revert, error) {
 
 // canRestore reports whether the rules for new facts still permit the version f in place of now.
 func (p *planner) canRestore(f, now attendance.Fact) (bool, error) {
+	if f.Subject() == 0 { // A roll call is never restored, because its session may have another by now.
+		return false, nil
+	}
 	u, err := p.User(f.Subject())
 	if err != nil || u.Erased {
 		return false, err

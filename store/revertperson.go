@@ -26,6 +26,9 @@ func (p *planner) planPerson(user uint64, seqs []uint64) ([]Revert, error) {
 	var changes []personChange
 	var events []attendance.Event
 	for _, seq := range seqs {
+		if seq < p.meta.FirstSeq { // The retention has stopped just before the act's first decision.
+			continue
+		}
 		if v := p.value(bucketReplaced, keyReplaced(user, seq, replacedPerson)); v != nil {
 			c, err := decodePersonChange(v)
 			if err != nil {
@@ -170,7 +173,7 @@ func (x *personPlan) revertStatus(c personChange) (days attendance.DayRange) {
 
 // keepValid takes back the parts of a plan that would break a rule of accounts now.
 func (p *planner) keepValid(now Person, x *personPlan) error {
-	x.User = withStatus(x.User, statusOf(x.User), p.DayAt(p.meta.Clock))
+	x.User = withStatus(x.User, statusOf(x.User), p.DayAt(p.now))
 	wanted := x.User
 	for _, kind := range storedIdentifiers() {
 		id := attendance.Identifier{Kind: kind, Value: x.User.Identifier(kind)}
@@ -200,7 +203,7 @@ func (p *planner) keepValid(now Person, x *personPlan) error {
 
 // willTeach reports whether m makes its user a teacher today or later.
 func (p *planner) willTeach(m Membership) bool {
-	return m.Part == Responsible && m.Days.Overlaps(p.DayAt(p.meta.Clock).Onwards()) && !p.IsArchived(m.Group)
+	return m.Part == Responsible && m.Days.Overlaps(p.DayAt(p.now).Onwards()) && !p.IsArchived(m.Group)
 }
 
 // isTaken reports whether a user other than the given one will have an identifier.
