@@ -20,6 +20,7 @@
 //   - The floor is the decision time below which accepted check-ins may have been deleted. Pruning only raises it. A
 //     change of the clock or the parameters may lower it, so that new check-ins stay above it.
 //   - A [Fact] is any stored entity other than a user, a group or a check-in, such as a schedule or a leave note.
+//   - An act is what one press of a button did, such as a roll call or an import. [Undo] reverts it.
 //   - The command level is the version of the commands in the log, and of the rules that apply them; see [Level].
 //   - The site is the school as a whole. A session is a block of school hours with one arrival, such as a morning.
 //

@@ -66,6 +66,18 @@ func TestRollCallLosesTheFlagBlindDuringAnUpgrade(t *testing.T) {
 	}
 }
 
+func TestCommandLosesItsActDuringAnUpgrade(t *testing.T) {
+	c := Command{Act: NameAct(ImportAct, "job"), Body: DeactivateUser{UserID: 7}}
+	for level, want := range map[uint32]ActName{MinLevel: {}, Level: c.Act} {
+		if fitted, ok := c.Fit(level); !ok || fitted.Act != want || fitted.Level() != level {
+			t.Errorf("at level %d: %+v, %t", level, fitted, ok)
+		}
+	}
+	if _, ok := (Command{Body: Undo{Seq: 1}}).Fit(MinLevel); ok {
+		t.Error("a node of the previous release would get an undo")
+	}
+}
+
 func TestEntryRefusesCommandsAboveItsLevel(t *testing.T) {
 	commands := []Command{SystemCommand("n1", "", newAudit{Audit{Action: "a", Note: "new"}})}
 	for level, want := range map[uint32]error{MinLevel: ErrMalformed, Level: nil} {

@@ -609,6 +609,9 @@ func validCommand(t *rapid.T, op Op) Command {
 		Principal: Principal{Kind: PrincipalKind(rapid.IntRange(1, 3).Draw(t, "kind"))}, Key: printableText(t, 0, MaxKey),
 		Node: printableText(t, 1, MaxNodeID), Body: validBody(t, op),
 	}
+	if anyBool(t) {
+		c.Act = NameAct(ActKind(rapid.IntRange(int(EntryAct), int(RemovalAct)).Draw(t, "act")), c.Key)
+	}
 	if op == OpUpload {
 		c.Principal.Kind = DevicePrincipal
 	}

@@ -47,8 +47,8 @@
 //   - A copy never brings a phone's own time into a check-in that counts.
 //   - A copy whose receipt is unreliable or too old opens a review, and leaves the decision unchanged. Accepting
 //     that review can only make the check-in earlier.
-//   - A copy never undoes an erasure or a discarding correction. It overrules a reviewer's rejection only if that
-//     review was about the time.
+//   - A copy never reverses an erasure, an undo or a discarding correction. It overrules a reviewer's rejection only
+//     if that review was about the time.
 //   - A retry gets the decision that holds after all copies so far.
 //
 // # Memberships
@@ -166,6 +166,20 @@
 //     status, or when all of the owner's sessions are ended.
 //   - A command that is decided after the revocation is refused, unless it is a check-in.
 //   - A token cannot create another API token, nor create or change an administrator.
+//
+// # Undo
+//
+// An act is what one press of a button did. [attendance.Undo] reverts it in bounded steps, as package store plans them
+// for the preview, too. The progress is part of the state, so any node can continue.
+//
+//   - Existing events never change. Each reverted change gets the event of the ordinary command that would make it.
+//   - A value is reverted only if its content is still what the act left. Days of an account or a membership are
+//     reverted up to the first day that has changed since. A new person stays if she was changed or has attendance.
+//   - A restored fact keeps its Seq, and so its precedence and its author. A restored day has no list change.
+//   - An undo never restores a password, a session, an API token or a guardian's link. It keeps identifiers unique, and
+//     an administrator in place. Users cannot undo a ruling about themselves.
+//   - Neither a time correction, nor a retry, nor a copy of a check-in brings back what was undone.
+//   - An undo also changes the days of closed months. The sender stores their next revisions.
 //
 // # Time corrections
 //

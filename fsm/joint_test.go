@@ -11,9 +11,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Cards, machines, claims, time corrections, erasure and the daily Prune are in one log over years, on two machines.
-// The second commits late, loses what it has not committed, and moves through backups. HADIR_CASES / 1 000 is the
-// number of logs.
+// Cards, machines, claims, time corrections, undo, erasure and the daily Prune are in one log over years, on two
+// machines. The second commits late, loses what it has not committed, and moves through backups. HADIR_CASES / 1 000 is
+// the number of logs.
 func TestAllCommandsTogether(t *testing.T) {
 	first := number(t, "HADIR_SEED")
 	for i := range max(1, number(t, "HADIR_CASES")/1_000) {
@@ -297,7 +297,7 @@ func (j *jointRun) checkIn() attendance.Command {
 func (j *jointRun) change() attendance.Command {
 	var body attendance.Body
 	lines := func() []attendance.MachineLine { return []attendance.MachineLine{j.line(), j.line(), j.line()} }
-	switch n := j.IntN(51); {
+	switch n := j.IntN(62); {
 	case n < 5:
 		return j.by(attendance.DevicePrincipal, 1, attendance.Upload{Lines: lines()})
 	case n < 10:
@@ -336,10 +336,22 @@ func (j *jointRun) change() attendance.Command {
 			Span: attendance.Span{From: j.past(), Until: j.now + 1},
 			By:   anyOf(j, 100_000, jointHour, 3*attendance.DayMillis) * anyOf[attendance.Millis](j, 1, -1),
 		}}
+	case n < 53:
+		last := j.meta().Seq
+		body = attendance.Undo{Seq: last - j.Uint64N(min(last, anyOf[uint64](j, 5, 50, 500))), Reason: "r"}
+	case n < 56:
+		body = attendance.CheckIn{UserID: j.user(), Kind: j.kind()}
+	case n < 57:
+		body = attendance.RemoveUser{UserID: j.user()}
 	default:
 		return j.bySystem(attendance.Prune{})
 	}
-	return j.by(attendance.UserPrincipal, 1, body)
+
+	c := j.by(attendance.UserPrincipal, 1, body)
+	if j.oneIn(2) {
+		c.Act = attendance.NameAct(attendance.ImportAct, fmt.Sprint(j.keys/40))
+	}
+	return c
 }
 
 func (j *jointRun) by(kind attendance.PrincipalKind, id uint64, body attendance.Body) attendance.Command {

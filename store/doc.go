@@ -43,10 +43,15 @@
 //	items           name → version, value, checksum
 //	shifts          position → a proposed or running time correction
 //	stretches       position → a recent start or step of the clock
-//	withdrawn       seq → 1: a record withdrawn by a time correction; it has no rows in days and times
+//	withdrawn       seq → 1: a record withdrawn by a time correction or an undo; it has no rows in days and times
 //	datings         seq → time, day and session that a time correction assigned to the event of a fact
 //	saves           seq → the events from which a time correction derived that version of a fact
 //	ended           user, end day, seq → seq of the event that edited, deleted or undid that check-in or fact
+//	acts            seq → name of an act that spans commands, progress of its undo; indexed by name in act_names
+//	act_commands    seq of a command's last event → its named act, its first event, its rows in act_rows
+//	act_rows        act, user, seq → (empty): the changes of a named act, by person
+//	replaced        user, seq → the fact that the event replaced, or the person before and after its command
+//	undone          seq → its act, and the event that undid it
 //	photos          note, part → checksum, a part of the image of the note's photo
 //	photo_notes     note → checksum, description of its photo; it outlives the image
 //	photo_days      day of deletion, note → (empty): the photos that have an image; note 0 stands for a pending purge
@@ -80,6 +85,7 @@
 //   - An event is kept at least as long as its idempotency key is valid.
 //   - Reads hide an erased user's personal data immediately. The data is deleted from the stored events later, which
 //     changes no result.
+//   - The values that are kept for an undo are deleted with their event, and at once when their user is erased.
 //   - The daily Prune command erases coordinates from events in seq order (locations.go).
 //   - Data that leaves a transaction is a copy, and never points into the database's memory.
 //   - A page of results contains at most [MaxPage] items. A query for records fills its page, however many other

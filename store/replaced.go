@@ -28,6 +28,9 @@ func (t *Tx) EndVersion(typ attendance.EventType, f attendance.Fact) error {
 		return nil
 	}
 	old, err := t.Fact(f.Kind(), f.ID)
+	if errors.Is(err, ErrNotFound) { // Like PutFact and DeleteFact, accept a fact that is already gone.
+		return nil
+	}
 	if err != nil {
 		return err
 	}
@@ -100,6 +103,8 @@ type Person struct {
 
 // listRow is a row of the bucket list_changes.
 type listRow struct{ key, value string }
+
+func (row listRow) day() attendance.Day { return dayOf([]byte(row.key[idLen:])) }
 
 // Person returns the present state of a user. It returns the zero value for a user who does not exist.
 func (r *ReadTx) Person(user uint64) (p Person, err error) {
@@ -207,9 +212,9 @@ func (t *Tx) eraseReplaced(user uint64) error {
 
 // isSoundReplaced reports whether a row of the bucket replaced can be decoded, and its event is still stored.
 func isSoundReplaced(r *ReadTx, k, v []byte) bool {
-	_, err := decodePersonChange(v)
+	isDecodable := decodes(decodePersonChange)
 	if k[2*idLen] == replacedFact {
-		_, err = decodeFact(v)
+		isDecodable = decodes(decodeFact)
 	}
-	return err == nil && r.value(bucketEvents, k[idLen:2*idLen]) != nil
+	return isDecodable(r, k, v) && r.value(bucketEvents, k[idLen:2*idLen]) != nil
 }

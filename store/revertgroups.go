@@ -66,39 +66,48 @@ func (p *planner) tracksOf(people ...Person) ([][]seat, error) {
 	return tracks, nil
 }
 
-// revertMemberships reverts the memberships that c has changed, and returns the days that it has reverted.
-func (p *planner) revertMemberships(x *personPlan, c personChange) (reverted []attendance.DayRange, _ error) {
+// revertMemberships reverts the memberships that c has changed. It returns the first day that stays, or Forever.
+func (p *planner) revertMemberships(x *personPlan, c personChange) (attendance.Day, error) {
 	tracks, err := p.tracksOf(c.before, c.after, x.Person)
 	if err != nil {
-		return nil, err
+		return 0, err
 	}
+	kept := attendance.Forever
 	for _, track := range tracks {
 		since := firstChange(track, c.before, c.after, 0)
 		if since == attendance.Forever {
 			continue
 		}
-		days := attendance.DayRange{Since: since, Until: firstChange(track, x.Person, c.after, since)}
-		for _, s := range track {
-			regained := c.before.daysIn(s.group, s.part).Minus(x.daysIn(s.group, s.part)).Within(days)
-			if len(regained) == 0 {
-				continue
-			}
-			until, err := p.mayReturnUntil(x.User, s, regained[0].Since)
-			if err != nil {
-				return nil, err
-			}
-			days.Until = min(days.Until, until)
+		days, err := p.revertibleDays(x.Person, track, c, since)
+		if err != nil {
+			return 0, err
 		}
-
-		if !days.IsEmpty() {
-			if err := x.revertTrack(track, c, days); err != nil {
-				return nil, err
-			}
-			reverted = append(reverted, days)
+		if err := x.revertTrack(track, c, days); err != nil {
+			return 0, err
 		}
+		kept = min(kept, days.Until)
 		x.keepsMemberships = x.keepsMemberships || firstChange(track, x.Person, c.before, since) != attendance.Forever
 	}
-	return reverted, nil
+	return kept, nil
+}
+
+// revertibleDays returns the days of a track that can be reverted. since is the first day that c has changed.
+func (p *planner) revertibleDays(
+	now Person, track []seat, c personChange, since attendance.Day,
+) (attendance.DayRange, error) {
+	days := attendance.DayRange{Since: since, Until: firstChange(track, now, c.after, since)}
+	for _, s := range track {
+		regained := c.before.daysIn(s.group, s.part).Minus(now.daysIn(s.group, s.part)).Within(days)
+		if len(regained) == 0 {
+			continue
+		}
+		until, err := p.mayReturnUntil(now.User, s, regained[0].Since)
+		if err != nil {
+			return days, err
+		}
+		days.Until = min(days.Until, until)
+	}
+	return days, nil
 }
 
 // mayReturnUntil returns the day before which u may return to a group from the day since on. That is since itself if
@@ -137,6 +146,9 @@ func (p *planner) mayReturnUntil(u attendance.User, s seat, since attendance.Day
 
 // revertTrack gives the person the memberships of a track that she had on some days before c.
 func (x *personPlan) revertTrack(track []seat, c personChange, days attendance.DayRange) error {
+	if days.IsEmpty() {
+		return nil
+	}
 	for _, s := range track {
 		m := Membership{Group: s.group, Part: s.part, User: x.User.ID}
 		m.Days = x.daysIn(s.group, s.part).Replace(days, c.before.daysIn(s.group, s.part))
@@ -154,8 +166,10 @@ func (x *personPlan) revertTrack(track []seat, c personChange, days attendance.D
 			continue
 		}
 		wrong, right := c.after.groupsOn(change.Day, track), c.before.groupsOn(change.Day, track)
-		if len(attendance.Minus(wrong, change.Before)) == 0 {
-			change.Before = attendance.Union(attendance.Minus(change.Before, wrong), right)
+		inTrack := func(group uint64) bool { return slices.Contains(track, seat{group, Member}) }
+		others := slices.DeleteFunc(slices.Clone(change.Before), inTrack)
+		if slices.Equal(change.Before, attendance.Union(others, wrong)) {
+			change.Before = attendance.Union(others, right)
 			x.lists[i].value = string(attendance.EncodeRow(change.fields()...))
 		}
 	}
@@ -181,14 +195,13 @@ func findRow(rows []listRow, key string) (listRow, bool) {
 	return listRow{}, false
 }
 
-// revertLists reverts the list changes that c has added, rewritten or deleted on the reverted days.
-func (x *personPlan) revertLists(c personChange, reverted []attendance.DayRange) {
+// revertLists reverts the list changes that c has added, rewritten or deleted on the days before until.
+func (x *personPlan) revertLists(c personChange, until attendance.Day) {
 	for _, row := range slices.Concat(c.before.lists, c.after.lists) {
 		before, existed := findRow(c.before.lists, row.key)
 		after, _ := findRow(c.after.lists, row.key)
 		now, _ := findRow(x.lists, row.key)
-		day := dayOf([]byte(row.key[idLen:]))
-		if now != after || !slices.ContainsFunc(reverted, func(days attendance.DayRange) bool { return days.Has(day) }) {
+		if now != after || row.day() >= until {
 			continue
 		}
 		x.lists = slices.DeleteFunc(x.lists, func(other listRow) bool { return other.key == row.key })
@@ -196,6 +209,16 @@ func (x *personPlan) revertLists(c personChange, reverted []attendance.DayRange)
 			x.lists = append(x.lists, before)
 		}
 	}
+}
+
+// differingLists returns the days of the list changes that are not the same in a and b.
+func differingLists(a, b []listRow) (days attendance.DaySet) {
+	for _, row := range slices.Concat(a, b) {
+		if slices.Contains(a, row) != slices.Contains(b, row) {
+			days = days.With(row.day().Only())
+		}
+	}
+	return days
 }
 
 // membershipReverts returns the reverts of the memberships. first is the person before the act.

@@ -71,6 +71,11 @@ func (p *planner) planPerson(user uint64, seqs []uint64) ([]Revert, error) {
 		return nil, err
 	}
 	all := slices.Concat(plan.accountReverts(changes[0].before, now), plan.membershipReverts(changes[0].before, now))
+	isReverted := func(x Revert) bool { return !x.Stays }
+	if days := differingLists(plan.lists, now.lists); len(days) > 0 && !slices.ContainsFunc(all, isReverted) {
+		// The act has changed only the groups that a day counts for, as by a move there and back.
+		all = append(all, Revert{Kind: MembershipRevert, UserID: user, Days: days, person: &plan.Person})
+	}
 	p.note(now, plan.Person)
 	return append(all, others...), nil
 }
@@ -86,12 +91,12 @@ func (p *planner) revertChanges(now Person, changes []personChange) (personPlan,
 	plan.Memberships, plan.lists = slices.Clone(now.Memberships), slices.Clone(now.lists)
 	for _, c := range slices.Backward(changes) {
 		plan.revertFields(c.before.User, c.after.User)
-		days := plan.revertStatus(c)
-		more, err := p.revertMemberships(&plan, c)
+		statusUntil := plan.revertStatus(c)
+		groupsUntil, err := p.revertMemberships(&plan, c)
 		if err != nil {
 			return personPlan{}, err
 		}
-		plan.revertLists(c, append(more, days))
+		plan.revertLists(c, min(statusUntil, groupsUntil))
 
 		hasEquipment := plan.User.HasBadge() || p.PasswordHash(now.User.ID) != ""
 		if plan.equipped == c.after.equipped && !hasEquipment {
@@ -149,26 +154,26 @@ func withStatus(u attendance.User, s status, today attendance.Day) attendance.Us
 	return u
 }
 
-// revertStatus reverts the activation or the end of an account, and returns the days that it has reverted.
-func (x *personPlan) revertStatus(c personChange) (days attendance.DayRange) {
-	before, after, now := statusOf(c.before.User), statusOf(c.after.User), statusOf(x.User)
+// revertStatus reverts the activation or the end of an account. It returns the first day that stays, or Forever.
+func (x *personPlan) revertStatus(c personChange) attendance.Day {
+	before, after := statusOf(c.before.User), statusOf(c.after.User)
 	if before == after && slices.Equal(c.before.Inactive, c.after.Inactive) {
-		return days
+		return attendance.Forever
 	}
 
-	days.Since = c.before.Inactive.FirstDifference(c.after.Inactive, 0)
-	days.Until = x.Inactive.FirstDifference(c.after.Inactive, days.Since)
-	if days.Until == attendance.Forever {
-		if now != after {
+	since := c.before.Inactive.FirstDifference(c.after.Inactive, 0)
+	until := x.Inactive.FirstDifference(c.after.Inactive, since)
+	if until == attendance.Forever {
+		if statusOf(x.User) != after {
 			x.keepsAccount = true
-			return attendance.DayRange{}
+			return since
 		}
 		x.User = withStatus(x.User, before, 0) // keepValid applies today's date.
 	}
-	x.Inactive = x.Inactive.Replace(days, c.before.Inactive)
-	isRestored := x.Inactive.FirstDifference(c.before.Inactive, days.Since) == attendance.Forever
+	x.Inactive = x.Inactive.Replace(attendance.DayRange{Since: since, Until: until}, c.before.Inactive)
+	isRestored := x.Inactive.FirstDifference(c.before.Inactive, since) == attendance.Forever
 	x.keepsAccount = x.keepsAccount || statusOf(x.User) != before || !isRestored
-	return days
+	return until
 }
 
 // keepValid takes back the parts of a plan that would break a rule of accounts now.
@@ -256,7 +261,7 @@ func (x *personPlan) accountReverts(first, now Person) (all []Revert) {
 // facts. She stays, with her groups and guardians, if she has been changed since or has any attendance.
 func (p *planner) planNewPerson(now Person, changes []personChange, others []Revert) ([]Revert, error) {
 	if now.User.Removed {
-		return nil, nil
+		return others, nil
 	}
 	plan, err := p.revertChanges(now, changes[1:])
 	if err != nil {

@@ -5452,6 +5452,19 @@ components:
       properties:
         first_seq: {type: integer, description: First event whose coordinates have expired., examples: [10482]}
         last_seq: {type: integer, description: Last event whose coordinates have expired., examples: [12907]}
+    UndoStep:
+      type: object
+      required: [act, kind, reason, reverted, stayed, last]
+      properties:
+        act: {type: integer, description: Seq of the first decision of the act that is undone., examples: [10482]}
+        kind:
+          type: string
+          enum: [roll_call, entry, group_leave, departure, import, removal]
+          description: Kind of the act.
+        reason: {type: string, description: Reason for the undo; may be empty., examples: [Wrong day]}
+        reverted: {type: integer, description: Number of changes that this step has reverted., examples: [32]}
+        stayed: {type: integer, description: Number of changes that this step has left as they are., examples: [0]}
+        last: {type: boolean, description: True for the last step of the undo.}
     ClockChange:
       type: object
       required: [from, to]
@@ -5640,6 +5653,7 @@ components:
             - {$ref: '#/components/schemas/Params'}
             - {$ref: '#/components/schemas/ClockChange'}
             - {$ref: '#/components/schemas/EventRange'}
+            - {$ref: '#/components/schemas/UndoStep'}
             - {$ref: '#/components/schemas/SecretChange'}
             - {$ref: '#/components/schemas/TokenChange'}
             - {$ref: '#/components/schemas/AuditNote'}

@@ -892,4 +892,4 @@ var mutants = append([]mutant{
 		edits: []edit{{"jobs/backup/keeper.go", `json:"place"`, `json:"folder"`}},
 		pkgs:  promiseTests,
 	},
-}, slices.Concat(copyMutants, messageMutants, lessonMutants, pastMutants, pageMutants, replayMutants)...)
+}, slices.Concat(copyMutants, messageMutants, lessonMutants, pastMutants, pageMutants, undoMutants, replayMutants)...)
