@@ -71,6 +71,11 @@ func (p *planner) planPerson(user uint64, seqs []uint64) ([]Revert, error) {
 		return nil, err
 	}
 	all := slices.Concat(plan.accountReverts(changes[0].before, now), plan.membershipReverts(changes[0].before, now))
+	for i, x := range all {
+		if !p.IsArchived(x.GroupID) && p.value(bucketGroups, keySeq(x.GroupID)) == nil {
+			all[i].GroupID = 0 // The membership stays, because its group is gone.
+		}
+	}
 	isReverted := func(x Revert) bool { return !x.Stays }
 	if days := differingLists(plan.lists, now.lists); len(days) > 0 && !slices.ContainsFunc(all, isReverted) {
 		// The act has changed only the groups that a day counts for, as by a move there and back.
