@@ -94,7 +94,7 @@ func TestBackdatedReturnEndsTheGapOnItsDay(t *testing.T) {
 	c.done(attendance.PutUser{UserID: 2, Active: new(true), ActiveSince: last + 2})
 	u := c.user(2)
 	days := query(c, func(r *store.ReadTx) (attendance.DaySet, error) { return r.InactiveDays(u) })
-	if len(days) != 1 || days[0] != (last + 1).Only() {
+	if len(days) != 1 || days[0] != (last+1).Only() {
 		t.Errorf("inactive on %v", days)
 	}
 }

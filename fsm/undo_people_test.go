@@ -147,7 +147,8 @@ func TestUndoOfAnImportKeepsWhatHasChangedSince(t *testing.T) {
 	if c.user(3).Name != "Benar" || c.user(3).Sex != 0 || c.user(2).NIS != "2501" || !c.user(8).Active {
 		t.Errorf("users: %+v, %+v, %+v", c.user(2), c.user(3), c.user(8))
 	}
-	if got := c.lists(store.Member, imported) + c.lists(store.Member, imported+1); got != firstLists+"[[1 2] [3 4 5] [6]]" {
+	got := c.lists(store.Member, imported) + c.lists(store.Member, imported+1)
+	if got != firstLists+"[[1 2] [3 4 5] [6]]" {
 		t.Errorf("members: %s", got)
 	}
 }

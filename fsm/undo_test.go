@@ -274,8 +274,12 @@ func TestUndoneArrivalIsNotRevivedByACopy(t *testing.T) {
 	cmd.Key = "desk"
 	c.wantUndo(c.send(cmd).Seq, "")
 
-	cmd.Node, cmd.Body = "n2", attendance.CheckIn{UserID: 2, Kind: attendance.In, Age: anHour, Recorded: true}
-	c.send(cmd)
+	earlier := arrivalOf(2)
+	earlier.Age, earlier.Recorded = anHour, true
+	cmd.Node, cmd.Body = "n2", earlier
+	if o := c.send(cmd); !o.Replayed {
+		t.Errorf("the copy gets %+v", o)
+	}
 	c.wantArrivals(2)
 }
 

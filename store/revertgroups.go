@@ -162,7 +162,8 @@ func (x *personPlan) revertTrack(track []seat, c personChange, days attendance.D
 		if err != nil {
 			return err
 		}
-		if _, isOlder := findRow(c.after.lists, row.key); isOlder || change.Day < days.Since || change.Day > days.Until {
+		_, isOlder := findRow(c.after.lists, row.key)
+		if isOlder || change.Day < days.Since || change.Day > days.Until {
 			continue
 		}
 		wrong, right := c.after.groupsOn(change.Day, track), c.before.groupsOn(change.Day, track)

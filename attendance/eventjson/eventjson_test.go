@@ -84,11 +84,9 @@ func examples() (out []attendance.Event) {
 			attendance.Assignment{ScheduleID: 1, GroupID: 4, DayRange: attendance.Day(20647).Only()},
 			attendance.SpecialDay{Name: "Libur", Dates: attendance.Dates{First: 20647, Last: 20648}},
 		),
-		attendance.FactUpdated: facts(attendance.Note{UserID: 7, Code: attendance.Sick, State: attendance.Approved, Text: "demam"}),
-		attendance.FactDeleted: facts(attendance.Correction{UserID: 7, Day: 20647, Session: 1, Code: attendance.Late, Reason: "kartu"}),
-		attendance.ActUndone: {
-			attendance.UndoStep{Act: 40, Kind: attendance.ImportAct, Reason: "salah", Reverted: 227, Stayed: 1},
-		},
+		attendance.FactUpdated:     facts(attendance.Note{UserID: 7, Code: attendance.Sick, State: attendance.Approved, Text: "demam"}),
+		attendance.FactDeleted:     facts(attendance.Correction{UserID: 7, Day: 20647, Session: 1, Code: attendance.Late, Reason: "kartu"}),
+		attendance.ActUndone:       {attendance.UndoStep{Act: 40, Kind: attendance.ImportAct, Reason: "salah", Stayed: 1}},
 		attendance.LocationsErased: {attendance.EventRange{First: 3, Last: 40}},
 		attendance.PromotionUndone: {attendance.Promotion{From: 4, On: 20647, Users: []uint64{7}}},
 		attendance.CommandRefused: {
