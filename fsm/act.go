@@ -39,6 +39,9 @@ func (a *applier) touch(user uint64) error {
 		return nil
 	}
 	before, err := a.Person(user)
+	if err != nil {
+		return err
+	}
 	a.touched[user] = before
-	return err
+	return nil
 }

@@ -68,10 +68,13 @@ func (a *applier) describeStep(b attendance.Undo, act store.Act, step store.Undo
 	}
 	d.UserID = entry.DataSubject()
 	isErased, err := a.IsErased(d.UserID)
+	if err != nil {
+		return d, err
+	}
 	if isErased {
 		d.Reason = ""
 	}
-	return d, err
+	return d, nil
 }
 
 // revertAll makes the reverts that do not stay.

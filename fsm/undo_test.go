@@ -1,7 +1,6 @@
 package fsm
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -78,14 +77,21 @@ func (c *client) school() string {
 	c.t.Helper()
 	return query(c, func(r *store.ReadTx) (string, error) {
 		var out strings.Builder
-		var errs []error
 		for u, err := range r.AllUsers() {
-			p, errPerson := r.Person(u.ID)
+			if err != nil {
+				return "", err
+			}
+			p, err := r.Person(u.ID)
+			if err != nil {
+				return "", err
+			}
 			p.User.UpdatedAt, p.User.SessionEpoch = 0, 0
 			fmt.Fprintf(&out, "%+v\n", p)
-			errs = append(errs, err, errPerson)
 		}
-		groups, errGroups := r.GroupsDuring(attendance.Always())
+		groups, err := r.GroupsDuring(attendance.Always())
+		if err != nil {
+			return "", err
+		}
 		for _, g := range groups {
 			g.UpdatedAt = 0
 			fmt.Fprintln(&out, g, r.PeopleOf(g.ID, store.Member), r.PeopleOf(g.ID, store.Responsible),
@@ -94,13 +100,15 @@ func (c *client) school() string {
 		for _, kind := range attendance.FactKinds() {
 			for row := range r.FactRows(kind, 0) {
 				f, err := r.Fact(kind, row.ID)
+				if err != nil {
+					return "", err
+				}
 				fmt.Fprintf(&out, "%+v\n", f)
-				errs = append(errs, err)
 			}
 		}
 		m := r.Meta()
 		fmt.Fprintln(&out, m.Users, m.Admins, m.Groups, m.Records)
-		return out.String(), errors.Join(append(errs, errGroups)...)
+		return out.String(), nil
 	})
 }
 

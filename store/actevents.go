@@ -24,29 +24,34 @@ func (r *ReadTx) unnamedAct(seq uint64) (Act, error) {
 		return r.newAct(mark.act, mark.kind)
 	}
 
-	kind, decisions := attendance.EntryAct, []uint64{e.Seq}
-	f, _ := e.Detail.(attendance.Fact)
-	switch c := f.Content.(type) {
-	case attendance.RollCall:
-		kind = attendance.RollCallAct
-		decisions, err = r.savesOf(f)
-	case attendance.Note:
-		var isOfBatch bool
-		isOfBatch, err = r.isOfBatch(e, c)
-		if isOfBatch {
-			kind = attendance.LeaveAct
-		}
-	}
+	kind, decisions, err := r.classify(e)
 	if err != nil {
 		return Act{}, err
 	}
-	if kind == attendance.EntryAct && !r.isEntry(e) {
-		return Act{}, fmt.Errorf("act of event %d: %w", seq, ErrNotFound)
-	}
-
 	act, err := r.newAct(decisions[0], kind)
+	if err != nil {
+		return Act{}, err
+	}
 	act.decisions = decisions
-	return act, err
+	return act, nil
+}
+
+// classify returns the kind of the act that a decision belongs to, and all its decisions, or ErrNotFound.
+func (r *ReadTx) classify(e attendance.Event) (attendance.ActKind, []uint64, error) {
+	f, _ := e.Detail.(attendance.Fact)
+	switch c := f.Content.(type) {
+	case attendance.RollCall:
+		saves, err := r.savesOf(f)
+		return attendance.RollCallAct, saves, err
+	case attendance.Note:
+		if isOfBatch, err := r.isOfBatch(e, c); err != nil || isOfBatch {
+			return attendance.LeaveAct, []uint64{e.Seq}, err
+		}
+	}
+	if !r.isEntry(e) {
+		return 0, nil, fmt.Errorf("act of event %d: %w", e.Seq, ErrNotFound)
+	}
+	return attendance.EntryAct, []uint64{e.Seq}, nil
 }
 
 // isEntry reports whether a decision is a note, a correction or a check-in that one user entered for another.
@@ -190,7 +195,8 @@ func (r *ReadTx) savesOf(call attendance.Fact) (seqs []uint64, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		if f = earlier[e.Seq]; f.Content == nil {
+		f = earlier[e.Seq]
+		if f.Content == nil {
 			return nil, fmt.Errorf("save before event %d: %w", e.Seq, ErrNotFound)
 		}
 	}

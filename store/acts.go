@@ -48,8 +48,11 @@ func (r *ReadTx) ActOf(seq uint64) (Act, error) {
 		return Act{}, err
 	}
 	act, err := r.newAct(c.act, row.name.Kind)
+	if err != nil {
+		return Act{}, err
+	}
 	act.isNamed = true
-	return act, err
+	return act, nil
 }
 
 // newAct returns the act whose first decision is the event id.
@@ -246,11 +249,17 @@ func (t *Tx) dropFromActs(e attendance.Event) error {
 	}
 	if v := t.value(bucketActs, k); v != nil {
 		row, err := decodeNamedAct(v)
-		errs = append(errs, err, t.releaseName(e.Seq, e.Principal, row.name), t.delete(bucketActs, k))
+		if err != nil {
+			return fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketActs, err)
+		}
+		errs = append(errs, t.releaseName(e.Seq, e.Principal, row.name), t.delete(bucketActs, k))
 	}
 	if v := t.value(bucketActCommands, k); v != nil {
 		c, err := decodeActCommand(v)
-		errs = append(errs, err, t.delete(bucketActCommands, k))
+		if err != nil {
+			return fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketActCommands, err)
+		}
+		errs = append(errs, t.delete(bucketActCommands, k))
 		for pair := range slices.Chunk(c.rows, 2) {
 			errs = append(errs,
 				t.delete(bucketActRows, keyActRow(c.act, pair[0], pair[1])),

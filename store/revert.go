@@ -99,7 +99,10 @@ func (s UndoStep) checkIns() (seqs []uint64) {
 // reverted, so the plan of an undone act is empty.
 func (r *ReadTx) PlanUndo(act Act) ([]Revert, error) {
 	step, err := r.planStep(act, math.MaxInt)
-	return step.Reverts, err
+	if err != nil {
+		return nil, err
+	}
+	return step.Reverts, nil
 }
 
 // peoplePerStep bounds one step of an undo, because check-ins wait for the step.
@@ -331,7 +334,10 @@ func (p *planner) canRestore(f, now attendance.Fact) (bool, error) {
 		}
 	case attendance.EarlierTotalsFact:
 		others, err := p.EarlierTotals(u.ID, f.Days())
-		return !slices.ContainsFunc(others, func(other attendance.Fact) bool { return other.ID != f.ID }), err
+		if err != nil {
+			return false, err
+		}
+		return !slices.ContainsFunc(others, func(other attendance.Fact) bool { return other.ID != f.ID }), nil
 	}
 	return true, nil
 }

@@ -258,6 +258,9 @@ func newMembershipRevert(before, after Person) Revert {
 func (t *Tx) replaceListChanges(user uint64, rows []listRow) error {
 	for _, row := range t.listRows(user) {
 		c, err := decodeListChange([]byte(row.key), []byte(row.value))
+		if err != nil {
+			return err
+		}
 		for _, group := range c.Before {
 			err = errors.Join(err, t.delete(bucketFormerMembers, keyOnDay(group, c.Day, user)))
 		}

@@ -352,7 +352,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "last-admin-goes", breaks: "the last administrator can be deactivated",
-		edits: []edit{{"store/lastday.go", "other.ID != u.ID && stays(other)", "stays(other)"}},
+		edits: []edit{{"store/lastday.go", "other.ID != u.ID && isLastingAdmin(", "isLastingAdmin("}},
 		pkgs:  fsmTests,
 	},
 	{
