@@ -14,6 +14,7 @@ type People struct {
 	// Total is the number of matching people on all pages.
 	Total  int
 	Action string // URL of the form with the checkboxes
+	File   string // URL of the whole list as a workbook
 	// HasGate reports whether pupils check in at a gate, and therefore need cards.
 	HasGate bool
 

@@ -4007,6 +4007,50 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/User'}}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/users/export:
+    get:
+      operationId: getUsersExport
+      tags: [People]
+      summary: Download the list of people
+      description: >-
+        The file has the columns of POST /imports, with today's classes and the guardians. It omits erased people,
+        passwords, guardians' links and printed cards. Importing it changes only what was edited.
+      x-access: {admin: allowed}
+      parameters:
+        - {name: q, in: query, description: Only people with this name or identifier., schema: {type: string}}
+        - name: role
+          in: query
+          description: Only users with this role.
+          schema: {type: string, enum: [student, teacher, admin]}
+        - {name: active, in: query, description: Only active or only deactivated users., schema: {type: boolean}}
+        - name: class
+          in: query
+          description: Only current and planned members and teachers of this class.
+          schema: {type: integer, minimum: 1}
+        - name: lacks
+          in: query
+          description: Only pupils without a class, without a guardian's number, or without a card.
+          schema: {type: string, enum: [class, phone, card]}
+        - name: format
+          in: query
+          description: Response format, for links that cannot set the Accept header.
+          schema: {type: string, enum: [csv, xlsx], default: xlsx}
+        - {$ref: '#/components/parameters/Spreadsheet'}
+        - {name: lang, in: query, description: Language of the file., schema: {type: string, enum: [id, en], default: id}}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The people, by name. Deactivated people come last.
+          headers:
+            Content-Disposition: {$ref: '#/components/headers/Content-Disposition'}
+            X-Hadir-As-Of: {$ref: '#/components/headers/X-Hadir-As-Of'}
+            X-Hadir-Stale: {$ref: '#/components/headers/X-Hadir-Stale'}
+          content:
+            text/csv: {schema: {type: string}, example: "Nama,NIS,NISN,Kelas,…\r\nAni,0042,0051234567,X-1,…\r\n"}
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string}, example: 'PK…'}
+        default: {$ref: '#/components/responses/Problem'}
   '/api/v1/users/{id}':
     get:
       operationId: getUsersId
@@ -7271,8 +7315,8 @@ components:
             Meaning of the column: name, nis, nisn, nip, nuptk, email, login, role, class, homeroom, groups, sex, card,
             machine_pin, password, status, dapodik, nis_nisn, nisn_nis, nip_nuptk, year, year_class, duty, post, male,
             female, left, father_name, father_phone, mother_name, mother_phone, parent_name, parent_phone, guardian_name,
-            guardian_phone, phone, telephone, section, new_role or ignore. new_role chooses between pupil and teacher, only
-            for a new user.
+            guardian_phone, phone, telephone, section, new_role, hadir_id or ignore. new_role chooses between pupil and
+            teacher, only for a new user. hadir_id identifies a person in the file of GET /users/export.
           examples: [nis]
     ImportNote:
       type: object

@@ -1,15 +1,19 @@
 package pages
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/imports/roster"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -42,12 +46,38 @@ func filtered(r *request, path string) string {
 	return address(path, peopleFilter(r, r.query.Text("lacks"))...)
 }
 
+// readDirectoryFilter reads peopleParams and idsParam. ids is the normal form of the latter.
+func readDirectoryFilter(r *request) (filter people.DirectoryFilter, ids string) {
+	filter = people.ReadDirectoryFilter(r.query)
+	if ranges := r.readRanges(idsParam); ranges != nil {
+		filter.HasID, ids = ranges.has, ranges.String()
+	}
+	return filter, ids
+}
+
+// downloadPeople returns all pages of the list of people as a workbook.
+func downloadPeople(r *request) (attachment, error) {
+	filter, _ := readDirectoryFilter(r)
+	var list roster.Download
+	if err := r.readState(func(tx *access.Scope) (err error) {
+		list, err = roster.ReadDownload(tx, filter)
+		return err
+	}); err != nil {
+		return attachment{}, err
+	}
+
+	lang := langOf(r.Request)
+	file, err := sheet.Encode(sheet.XLSX, list.Table(lang))
+	if err != nil {
+		return attachment{}, err
+	}
+	return attachment{list.Filename(lang, sheet.XLSX), web.MediaXLSX, int64(len(file)), bytes.NewReader(file)}, nil
+}
+
 // readPeople reads a page of the list of people.
 func readPeople(r *request, d *ui.People) error {
-	filter := people.ReadDirectoryFilter(r.query)
-	if ids := r.readRanges(idsParam); ids != nil {
-		filter.HasID, d.IDs = ids.has, ids.String()
-	}
+	filter, ids := readDirectoryFilter(r)
+	d.IDs, d.File = ids, filtered(r, peopleFilePath)
 	d.Role, d.Active = r.query.Text("role"), r.query.Text("active")
 	d.Query, d.Action = r.query.Text("q"), filtered(r, selectionPath)
 

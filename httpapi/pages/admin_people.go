@@ -38,6 +38,7 @@ func (s *Site) peopleRoutes() []auth.Route {
 	return []auth.Route{
 		get(peoplePath, access.Admins, list.show),
 		post(peoplePath, access.Admins, add.form(askingAboutPast(peoplePath, s.createUser))),
+		get(peopleFilePath, access.Admins, list.download(downloadPeople)),
 		get(peoplePath+"/new", access.Admins, add.show),
 		post(selectionPath, access.Admins, list.form(s.actOnPicked)),
 		post(movePath, access.Admins, s.movePage().form(askingAboutMove)),

@@ -146,6 +146,7 @@ const (
 	paramsPath         = "/admin/params"
 	firstDayPath       = "/admin/first-day"
 	peoplePath         = "/admin/people"
+	peopleFilePath     = peoplePath + "/export"
 	selectionPath      = peoplePath + "/selection"
 	movePath           = peoplePath + "/move"
 	leaversPath        = peoplePath + "/leavers"

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -12,9 +13,11 @@ import (
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/school/imports/roster"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // This file serves users, groups (such as classes) and the tokens of devices and API clients. An access.Scope is a read
@@ -159,6 +162,30 @@ func changeUser(r *auth.Request, read func(in *input.Body, id uint64) attendance
 		return err
 	}
 	return r.SendJSON(http.StatusOK, jsonUser(u))
+}
+
+// getUsersExport sends the list of people as a file that POST /imports reads.
+func (a *API) getUsersExport(r *auth.Request) error {
+	q := r.FreshQuery("q", "role", "active", "class", "lacks", "format", "lang", "spreadsheet")
+	if q.Text("format") == "json" {
+		q.Wrong("format", invalid.Choice, strings.Join(fileFormats, ", "))
+	}
+	form := sheet.FormOf(cmp.Or(fileFormat(r, q), sheet.XLSX.Extension()), q.Flag("spreadsheet"))
+	filter, tag, how := people.ReadDirectoryFilter(q), fileLanguage(q), q.Fresh()
+	if err := q.Done(); err != nil {
+		return err
+	}
+
+	var list roster.Download
+	fresh, err := r.Read(how, func(s *access.Scope) (err error) {
+		list, err = roster.ReadDownload(s, filter)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	lang := a.Language(tag)
+	return sendTables(r, list.Filename(lang, form), form, fresh, list.Table(lang))
 }
 
 func (a *API) postErase(r *auth.Request) error { return actByID(r, people.EraseUser) }

@@ -201,6 +201,7 @@ func (a *API) Routes() []auth.Route {
 
 		get("/users", access.Staff.About(access.People), a.getUsers),
 		post("/users", access.Admins, a.postUser),
+		get("/users/export", access.Admins, a.getUsersExport),
 		get("/users/{id}", access.SignedIn.About(access.Person), a.getUser),
 		patch("/users/{id}", access.Admins, a.patchUser),
 		del("/users/{id}", access.Admins.About(access.Person), a.deleteUser),

@@ -62,7 +62,7 @@ func (p *planner) findUnmatched(entries []entry) error {
 		isKnown := false
 		for _, u := range p.stored.holders(e) {
 			hasLine[u.ID] = true
-			isKnown = isKnown || sameName(u.Name, e.user.Name)
+			isKnown = isKnown || u == e.person || sameName(u.Name, e.user.Name)
 		}
 		if !isKnown && !e.hasLeft {
 			key := nameKey(e.user.Name)
@@ -203,8 +203,11 @@ func (p *planner) addCandidate(u *attendance.User) error {
 	return nil
 }
 
-// holders returns the users who have one of the identifiers of a line.
+// holders returns the users who have the reference or one of the identifiers of a line.
 func (d directory) holders(e *entry) (all []*attendance.User) {
+	if e.person != nil {
+		all = append(all, e.person)
+	}
 	for _, id := range e.user.Identifiers() {
 		for _, h := range d.alike(id) {
 			if h.Kind == id.Kind {

@@ -44,7 +44,8 @@ const (
 	nipNUPTKField  = "nip_nuptk"
 	pinField       = "machine_pin"
 	statusField    = "status"
-	leftField      = "left" // why a person has left
+	leftField      = "left"     // why a person has left
+	referenceField = "hadir_id" // identifies the person of a line in a downloaded list
 
 	// Ignore is the field of a column that is not read.
 	Ignore = "ignore"
@@ -96,6 +97,7 @@ var fields = []field{
 	{maleField, "", "l lk lakilaki jkl jeniskelaminl jeniskelaminlk jeniskelaminlakilaki"},
 	{femaleField, "", "p pr perempuan jkp jeniskelaminp jeniskelaminpr jeniskelaminperempuan"},
 	{leftField, "keluarkarena", "alasankeluar jeniskeluar"},
+	{referenceField, "idhadir", ""},
 }
 
 // newClassTitles mean "new class", as in a list that moves pupils. Such a column is read as the class only if the table

@@ -23,6 +23,7 @@
 //
 //   - An import changes only what differs from the file. It is therefore idempotent, and an interrupted job resumes
 //     by running again.
+//   - Importing a Download changes only the cells that were edited, whatever is stored (reference.go).
 //   - One command creates a user with all identifiers. A group, or a user without an identifier, is created under an
 //     idempotency key derived from the name. Even concurrent imports of a file therefore create no duplicates.
 //   - Generated passwords are derived from a per-job secret, so every run of a job reports the same passwords.

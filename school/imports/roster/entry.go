@@ -30,6 +30,11 @@ type entry struct {
 	isNUPTK  bool // user.Login is a NUPTK, which never replaces a stored login
 	password string
 
+	// These are set only for a line of a downloaded list; see reference.go.
+	texts        map[string]string // its cells by field
+	person       *attendance.User  // the user whom its reference identifies
+	keepsClasses bool              // its class cell is unedited
+
 	listRole  attendance.Role // default role of the whole list; 0 for none
 	needsRole bool            // the line may describe staff, so its role must not default to student
 	// newRole is the role of the person if the line creates one. It is never administrator.

@@ -157,6 +157,7 @@ func (l *list) cellsOf(row table.Row) cells {
 func (l *list) readRow(row table.Row) entry {
 	c := l.cellsOf(row)
 	e := readEntry(c)
+	e.texts = l.textsOf(row)
 	e.readClass(c, l.layout)
 	e.readGuardians(c, l.layout, l.phoneOwner)
 	e.wrong = cmp.Or(row.Err, e.wrong)

@@ -128,6 +128,9 @@ func (e *entry) differsFrom(u *attendance.User) bool {
 // match returns the user whom a row describes, or the zero value. If the row's email address belongs to another person,
 // it drops the address from the row, provided that the row has another identifier.
 func (p *planner) match(e *entry) (attendance.User, error) {
+	if e.person != nil {
+		return *e.person, nil
+	}
 	for _, kind := range matchKinds {
 		id := e.identifier(kind)
 		if id.Value == "" {

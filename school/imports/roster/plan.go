@@ -90,6 +90,9 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 	if p.stored, err = readDirectory(tx); err != nil {
 		return nil, err
 	}
+	if err := p.recognize(entries); err != nil {
+		return nil, err
+	}
 	if p.promotions, err = tx.Promotions(); err != nil {
 		return nil, err
 	}
@@ -175,6 +178,9 @@ func (p *planner) addLeavers(entries []entry) {
 
 // possibleUsers returns the users who have the name of a line, and who also match one of its numbers or its class.
 func (p *planner) possibleUsers(e *entry) (all []*attendance.User) {
+	if e.person != nil {
+		return []*attendance.User{e.person}
+	}
 	for _, kind := range matchKinds {
 		if u := p.stored.byNameAnd(e.user.Name, e.identifier(kind)); u != nil {
 			all = append(all, u)
