@@ -49,7 +49,7 @@ func (a *API) runJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, 
 		return jobs.Result{}, err
 	}
 
-	result, err := a.dispatch(ctx, owner, t, running.At)
+	result, err := a.dispatch(ctx, owner, id, t, running.At)
 	if errors.Is(err, access.ErrNoRights) {
 		return result, errRightsEnded
 	}
@@ -58,7 +58,7 @@ func (a *API) runJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, 
 
 // dispatch runs a task in the package that its kind belongs to.
 func (a *API) dispatch(
-	ctx context.Context, owner *access.Caller, t jobs.Task, progress func(done, of int),
+	ctx context.Context, owner *access.Caller, id string, t jobs.Task, progress func(done, of int),
 ) (jobs.Result, error) {
 	switch t.Kind {
 	case register.JobKind:
@@ -66,7 +66,7 @@ func (a *API) dispatch(
 	case recap.JobKind:
 		return recap.RunReport(ctx, owner, t, pages.Language, progress)
 	case roster.JobKind:
-		return a.importer.Run(ctx, owner, t, progress)
+		return a.importer.Run(ctx, owner, id, t, progress)
 	case bulk.JobKind:
 		owner.Progress = progress
 		return bulk.Run(ctx, owner, a.Rand, t)

@@ -156,12 +156,20 @@ func (t *Tx) AddToAct(by attendance.Principal, name attendance.ActName, first ui
 	return t.put(bucketActCommands, keySeq(last), attendance.EncodeRow(row.fields()...))
 }
 
+// ActNamed returns the id of a sender's act with a name, or 0 if no command has begun that act.
+func (r *ReadTx) ActNamed(by attendance.Principal, name attendance.ActName) uint64 {
+	if v := r.value(bucketActNames, keyActName(by, name)); v != nil {
+		return seqOf(v)
+	}
+	return 0
+}
+
 // actNamed returns the id of the act with a name. It begins an act with the newest event if the name is unused.
 func (t *Tx) actNamed(by attendance.Principal, name attendance.ActName) (uint64, error) {
-	key := keyActName(by, name)
-	if v := t.value(bucketActNames, key); v != nil {
-		return seqOf(v), nil
+	if id := t.ActNamed(by, name); id != 0 {
+		return id, nil
 	}
+	key := keyActName(by, name)
 	id, row := keySeq(t.meta.Seq), namedAct{name: name}
 	err := errors.Join(t.put(bucketActNames, key, id), t.put(bucketActs, id, attendance.EncodeRow(row.fields()...)))
 	return t.meta.Seq, err

@@ -12,6 +12,8 @@ type Import struct {
 	// On and Passwords are values in the form. On is the pupils' first day in their new classes. Passwords says who
 	// gets a generated password: "missing" for the people without a password, "all", or "" for no person.
 	On, Passwords string
+	// Proposed is the default of On. Only another day counts as chosen.
+	Proposed string
 	// Deactivate reports whether the import deactivates the people who are missing from the file.
 	Deactivate bool
 	IsTeachers bool   // the user has said that the file lists teachers
@@ -35,12 +37,25 @@ type ImportJob struct {
 	// Failure is the error of a failed import, in English.
 	Failure string
 	Report  *Report // nil until the import is done
+
+	// The rest is set once the import is applied.
+	Origin   ImportOrigin
+	Undo     Undo
+	IsUndone bool
+}
+
+// ImportOrigin says from which file, when and by whom people were imported. File may be "".
+type ImportOrigin struct {
+	File, By string
+	At       time.Time
 }
 
 // Report is the result of an import. With DryRun, it is a preview, and nothing has been stored.
 type Report struct {
 	// CanApply reports whether the preview has changes that the user can store.
 	DryRun, CanApply bool
+	// IsOutdated reports whether this preview replaces one that the user has confirmed, because the school has changed.
+	IsOutdated bool
 	// Role is the role of the people in the file: "student", "teacher", or "" for a list of both.
 	Role string
 	On   time.Time // first day in the new classes
@@ -64,13 +79,14 @@ type Report struct {
 	CreatedHref string
 
 	// Past lists what the import changes in the attendance of past days.
-	Past PastChanges
-	// Admins lists who gains and who loses the role of administrator.
-	Admins AdminChanges
+	Past      PastChanges
+	Questions ImportQuestions
+	// Ticks lists what the user must confirm.
+	Ticks     []ImportTick
+	Homerooms []ImportHomeroom
+	Phones    ImportPhones
 	// Warnings and Skipped list the rows with a warning, and the skipped lines. Each has one list for each cause.
 	Warnings, Skipped []ImportList
-	// Many is set if the import deactivates so many people that the user must confirm it.
-	Many *ManyDeactivated
 	// Reading shows how the file was interpreted. It is nil unless the file can be checked again.
 	Reading *ImportReading
 	// Whose is set if the file has phone columns whose titles do not say whose numbers they contain.
@@ -83,9 +99,6 @@ type Report struct {
 func (r Report) IsSkippedExpanded() bool {
 	return slices.ContainsFunc(r.Skipped, func(l ImportList) bool { return l.Rest.IsExpanded })
 }
-
-// AdminChanges lists the people who become administrators, and the administrators who get another role.
-type AdminChanges struct{ Gain, Lose []ImportRow }
 
 // ImportList is the rows of a report that share a status or a kind of refusal.
 type ImportList struct {
@@ -120,9 +133,6 @@ type ImportRow struct {
 	Reason  Reason
 	LeftOut string // the text of a cell that is not imported
 }
-
-// ManyDeactivated reports how many people an import deactivates, out of how many.
-type ManyDeactivated struct{ Count, Of int }
 
 // WhosePhone asks whose phone numbers some columns contain, if their titles do not say so.
 type WhosePhone struct {

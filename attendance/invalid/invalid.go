@@ -128,6 +128,7 @@ const (
 
 	WhosePhone    Code = "whose_phone"    // titles
 	SharedPhone   Code = "shared_phone"   // number, lines
+	KeptPhone     Code = "kept_phone"     // stored number, number in the file
 	ReplacedPhone Code = "replaced_phone" // stored number, new number
 	ThirdGuardian Code = "third_guardian"
 )
@@ -226,13 +227,10 @@ const (
 	Hash           Code = "hash"
 	Renamed        Code = "renamed" // stored name
 	Shared         Code = "shared"
-	Similar        Code = "similar"  // name, value
-	Namesake       Code = "namesake" // sign-in name
-	ByName         Code = "by_name"  // name
+	Similar        Code = "similar"      // name, value
+	ByName         Code = "by_name"      // name
+	LikelyMatch    Code = "likely_match" // name
 	ManyNamesakes  Code = "many_namesakes"
-	NoNumberYet    Code = "no_number_yet"
-	NameOfLeaver   Code = "name_of_leaver"
-	SimilarName    Code = "similar_name"  // name
 	NoSignIn       Code = "no_sign_in"    // number of people
 	GroupList      Code = "group_list"    // text
 	SimilarClass   Code = "similar_class" // new name, existing name
@@ -240,6 +238,10 @@ const (
 	NoClassColumn  Code = "no_class_column"
 	NotAClass      Code = "not_a_class"   // name
 	UnreadColumn   Code = "unread_column" // title
+	StaffClass     Code = "staff_class"   // name
+	MovesDown      Code = "moves_down"
+	Unconfirmed    Code = "unconfirmed"   // what to confirm
+	LeavesBefore   Code = "leaves_before" // last day
 	NotPromoted    Code = "not_promoted"  // class, day
 	TwoHeadings    Code = "two_headings"  // class of the title, class of the tab
 	StaffRole      Code = "staff_role"
@@ -250,16 +252,14 @@ const (
 	StaysActive    Code = "stays_active"
 	UnknownPost    Code = "unknown_post" // text
 	NoPost         Code = "no_post"
-	KeepsTeaching  Code = "keeps_teaching"   // post
-	TooManyMissing Code = "too_many_missing" // number now, number in the preview
-	NoSheet        Code = "no_sheet"         // name
-	FilledTwice    Code = "filled_twice"     // classes, first sheet, second sheet
-	UnknownHeader  Code = "unknown_header"   // text of the line
+	KeepsTeaching  Code = "keeps_teaching" // post
+	NoSheet        Code = "no_sheet"       // name
+	FilledTwice    Code = "filled_twice"   // classes, first sheet, second sheet
+	UnknownHeader  Code = "unknown_header" // text of the line
 	NotSheetChoice Code = "not_sheet_choice"
 	NotNewRole     Code = "not_new_role"
 	GainsAdmin     Code = "gains_admin"
 	LosesAdmin     Code = "loses_admin"
-	UnseenAdmin    Code = "unseen_admin"
 )
 
 // Codes for files exported by an attendance machine: a fingerprint or face terminal, which knows people by a PIN.
@@ -294,7 +294,8 @@ var texts = map[Code]string{
 
 	WhosePhone:    "in the column %v is not imported until you say whose it is",
 	SharedPhone:   "%v stands in %v lines: check that it belongs to a guardian of each of these pupils",
-	ReplacedPhone: "%v of a guardian is replaced by %v: check that the file is not older",
+	KeptPhone:     "%v of a guardian stays, although the file has %v",
+	ReplacedPhone: "%v of a guardian is replaced by %v",
 	ThirdGuardian: "are two already, so this number has no place: change them on the pupil's page",
 
 	Missing:    "is missing",
@@ -438,7 +439,6 @@ var texts = map[Code]string{
 	NotNewRole:     "chooses only between pupil and teacher: set any other role on the person's page",
 	GainsAdmin:     "makes this person an administrator",
 	LosesAdmin:     "ends this person's permissions as an administrator",
-	UnseenAdmin:    "changes who is an administrator, which the preview did not show: check the file again",
 	NotOwnNumber:   "is not a number: it needs a digit, and may have letters, dots, slashes and hyphens",
 	StrayWord:      "is %q, and was read as %v: if a word is no part of the number, delete it",
 	Hash:           "is a hash from another program, and is not stored: generate a password, or write one",
@@ -456,17 +456,18 @@ var texts = map[Code]string{
 	Similar:        "resembles that of %q, %v: format the column as text, and correct the number or the name",
 	ByName:         "is matched with %q by the name alone: check that both are one person",
 	ManyNamesakes:  "fits several people or lines: give each a number or a fuller name, in the file and on their page",
-	NoNumberYet:    "is also that of a person without a number: if both are one, first correct their number or class",
-	NameOfLeaver:   "is also that of a deactivated person: if both are one, first reactivate them in this class",
-	SimilarName:    "resembles %q, whom the file does not list: if both are one person, first spell the name the same",
 	NoSignIn:       "has new people without a number (%v): they cannot sign in yet, so make a slip on their page",
-	Namesake:       "is also that of the person with %v: if both are one person, add that to the line",
 	GroupList:      "is %q, which may be several: put | between them, or remove the comma",
 	SimilarClass:   "%q is created beside %q: if both are one class, spell it the same",
 	NoClassName:    "is not named: write it into the cell, such as VII A",
 	NoClassColumn:  "is named by no column, title or tab: state the class of the sheet, or which column has it",
 	NotAClass:      "%q is created, though it may be a remark: leave the cell empty for a pupil without a new class",
 	UnreadColumn:   "%q is not read, so its values change nothing: state what it holds, or that it is ignored",
+	LikelyMatch:    "resembles %q, whom the file does not list: answer whether both are one person",
+	StaffClass:     "%q is created for pupils, but is named like the staff",
+	MovesDown:      "is in a lower year than before",
+	Unconfirmed:    "is implausible, so nothing is imported until %v is confirmed",
+	LeavesBefore:   "stays as it is, because the person's last day is %v: cancel that day first",
 	NotPromoted:    "%v moves up on %v without this pupil: add the pupil to that promotion, or import with that day",
 	TwoHeadings:    "is %q in the title and %q on the tab: correct one, or state the class of the sheet",
 	AmongLeavers:   "is %q, but the heading or the tab says that these people have left: correct one, or leave it out",
@@ -478,5 +479,4 @@ var texts = map[Code]string{
 	UnknownPost:    "is %q, which is unknown: the new account enters no lessons until you allow that",
 	NoPost:         "is empty: the new account has a teacher's permissions until you change that",
 	KeepsTeaching:  "is %q, but the account keeps a teacher's permissions until you change that",
-	TooManyMissing: "lacks %v people now, and lacked %v in the preview: they stay active, so check the file again",
 }

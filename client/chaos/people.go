@@ -23,8 +23,8 @@ func peopleNeeded(rate int, duration time.Duration) int {
 func createPeople(ctx context.Context, admin api.Client, n int) ([]uint64, error) {
 	now := time.Now()
 	file := []byte("name,email\n")
-	for i := 1; i <= n; i++ {
-		file = fmt.Appendf(file, "Chaos %d,chaos-%d-%d@chaos.example\n", i, now.UnixMilli(), i)
+	for i := 1; i <= n; i++ { // The import would ask about a namesake from an earlier run.
+		file = fmt.Appendf(file, "Chaos %d-%d,chaos-%[1]d-%[2]d@chaos.example\n", now.UnixMilli(), i)
 	}
 	var ids []uint64
 	err := api.Await(ctx, func() error {

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/url"
@@ -48,6 +49,10 @@ type userImportCmd struct {
 	NoHeader   []string `help:"A sheet starts with a person. Its columns are #1, #2, …" placeholder:"SHEET" sep:"none"`
 
 	PhoneOwner string `help:"Phone owner for column HP: parent, father, mother, guardian or pupil." placeholder:"WHO"`
+
+	ReplacePhones bool     `help:"Replace guardians' phone numbers that differ from the file."`
+	Match         []string `help:"Answer to a question: same, new or a user's id. * means all." placeholder:"ID=ANSWER"`
+	Confirm       []string `help:"Accept an implausible result: moves_down or staff_class." placeholder:"RESULT"`
 }
 
 // Run implements the command.
@@ -68,7 +73,7 @@ func (c *userImportCmd) Run(proc *process) error {
 		"generate_passwords": {strconv.FormatBool(c.GeneratePasswords || c.ReplacePasswords)},
 		"replace_passwords":  {strconv.FormatBool(c.ReplacePasswords)},
 	}
-	if err := c.addMapping(options); err != nil {
+	if err := cmp.Or(c.addMapping(options), c.addAnswers(options)); err != nil {
 		return err
 	}
 
@@ -96,6 +101,9 @@ func (c *userImportCmd) Run(proc *process) error {
 	// Print the report. Any refused row makes the command fail.
 	if err := c.print(proc, report, "%s", c.describe(report, page)); err != nil {
 		return err
+	}
+	if len(report.Needs) > 0 && !c.DryRun {
+		return errors.New("nothing was imported: repeat the command with the flags that the report names")
 	}
 	if report.Errors > 0 {
 		return fmt.Errorf("%d of %d rows were refused: correct them and import the file again", report.Errors, report.Rows)
@@ -144,6 +152,34 @@ func (c *userImportCmd) addMapping(options url.Values) error {
 	return nil
 }
 
+// addAnswers adds the options that answer the questions of an earlier report.
+func (c *userImportCmd) addAnswers(options url.Values) error {
+	if c.ReplacePhones {
+		options.Set("replace_phones", "true")
+	}
+	if len(c.Confirm) > 0 {
+		options.Set("confirm", strings.Join(c.Confirm, ","))
+	}
+	if len(c.Match) == 0 {
+		return nil
+	}
+
+	answers := make(map[string]string)
+	for _, pair := range c.Match {
+		id, answer, found := strings.Cut(pair, "=")
+		if !found {
+			return fmt.Errorf("--match %q needs the form ID=ANSWER, where * means every question", pair)
+		}
+		answers[id] = answer
+	}
+	text, err := json.Marshal(answers)
+	if err != nil {
+		return err
+	}
+	options.Set("matches", string(text))
+	return nil
+}
+
 // sheetChoices returns, by sheet name, how the flags ask for each sheet of the workbook to be read.
 func (c *userImportCmd) sheetChoices() (api.SheetChoices, error) {
 	all := make(api.SheetChoices)
@@ -185,7 +221,7 @@ func (c *userImportCmd) describe(r roster.Report, page string) string {
 	}
 	for _, diagnostics := range roster.ByKind(r.Warnings) {
 		// A warning about a change to an administrator is always shown.
-		all := c.AllRows || roster.IsAdminChange(diagnostics[0].Code)
+		all := c.AllRows || roster.NeedOf(diagnostics[0].Code) == roster.ChangesAdmins
 		writeFirst(&out, diagnostics, all, func(n roster.Diagnostic) { writeDiagnostic(&out, "warning", n) })
 	}
 	for _, diagnostics := range roster.ByKind(r.SkippedRows) {
@@ -225,6 +261,10 @@ func (c *userImportCmd) describe(r roster.Report, page string) string {
 	list("new groups", r.NewGroups)
 	fmt.Fprintf(&out, "%d rows, as of %s: %d created, %d updated, %d moved, %d unchanged, %d refused; %d deactivated\n",
 		r.Rows, r.On, r.Created, r.Updated, r.Moved, r.Unchanged, r.Errors, r.Deactivated)
+	for _, h := range r.Homerooms {
+		fmt.Fprintf(&out, "homeroom teacher of %s: %s → %s\n", h.Class,
+			cmp.Or(strings.Join(h.Before, ", "), "none"), cmp.Or(strings.Join(h.After, ", "), "none"))
+	}
 	if r.Guardians > 0 {
 		fmt.Fprintf(&out, "guardians created or changed: %d\n", r.Guardians)
 	}
@@ -239,12 +279,31 @@ func (c *userImportCmd) describe(r roster.Report, page string) string {
 		fmt.Fprintf(&out, "this deactivates %d of %d people: check that the file has the whole school\n",
 			r.Deactivated, r.Active)
 	}
+	writeNeeds(&out, r)
 	if r.DryRun {
 		out.WriteString("dry run: nothing was changed\n")
 	} else if r.Slips > 0 {
 		fmt.Fprintf(&out, "print %d password slips today: %s/slips\n", r.Slips, page)
 	}
 	return out.String()
+}
+
+// writeNeeds writes each open question and each unconfirmed result, with the flag that it needs.
+func writeNeeds(out io.Writer, r roster.Report) {
+	for _, q := range r.Questions {
+		if q.Answer != "" {
+			continue
+		}
+		fmt.Fprintf(out, "line %s has %s %s: for a new person, add --match %s=new\n", q.Place(), q.Name, q.Class, q.ID)
+		for _, person := range q.People {
+			fmt.Fprintf(out, "  for %s %s, add --match %s=%d\n", person.Name, person.Class, q.ID, person.ID)
+		}
+	}
+	for _, need := range r.Needs {
+		if need != roster.NeedMatches {
+			fmt.Fprintf(out, "if the file is right, add --confirm %s\n", need)
+		}
+	}
 }
 
 // writeFirst writes the first items and the number of the others, or all items.

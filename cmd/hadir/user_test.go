@@ -288,6 +288,19 @@ func TestUserImportWaitsForItsJobAndSummarisesIt(t *testing.T) {
 				"5 rows, as of DAY: 0 created, 0 updated, 0 moved, 0 unchanged, 5 refused; 0 deactivated\n" +
 				"dry run: nothing was changed\n", "5 of 5 rows were refused", 1,
 		},
+		"waits": {
+			[]func(http.ResponseWriter){job("waiting"), job("done"), jsonResponse(roster.Report{
+				DryRun: true, On: "DAY", Needs: []roster.Need{roster.NeedMatches, roster.MovesDown},
+				Questions: []roster.Question{{
+					ID: "ab", Line: 2, Name: "Ani", Class: "8A",
+					People: []roster.Lookalike{{ID: 7, Name: "Anni", Class: "7A"}},
+				}},
+			})}, []string{"--match", "cd=new", "--confirm", "staff_class"},
+			1, "0 rows, as of DAY: 0 created, 0 updated, 0 moved, 0 unchanged, 0 refused; 0 deactivated\n" +
+				"line 2 has Ani 8A: for a new person, add --match ab=new\n  for Anni 7A, add --match ab=7\n" +
+				"if the file is right, add --confirm moves_down\ndry run: nothing was changed\n",
+			"nothing was imported", 1,
+		},
 		"refused as a whole": {
 			[]func(http.ResponseWriter){problemResponse(400, "invalid_body", "Correct it.")}, nil, 1, "", "hadir: email is another person's: see hadir user import --help (invalid_body)", 1,
 		},

@@ -4409,7 +4409,27 @@ paths:
           in: query
           description: Report what would change, without changing it.
           schema: {type: boolean}
-        - {name: 'on', in: query, description: First day in the new groups; today by default., schema: {type: string}}
+        - name: 'on'
+          in: query
+          description: >-
+            First day in the new groups; today by default. If it is given, it also becomes the first day of a pupil who
+            has only been in the class of her line, and has no attendance before that day.
+          schema: {type: string}
+        - name: matches
+          in: query
+          description: >-
+            JSON object with answers by the id of a question, such as {"3fa1c09b77e2":"57","*":"new"}. The id * applies
+            to every other question. An answer is new, the id of one of the question's people, or same. same leaves a
+            question open if it has several people, or if its person is an administrator or occurs in another question.
+          schema: {type: string}
+        - name: confirm
+          in: query
+          description: The needs moves_down and staff_class that are confirmed, separated by commas.
+          schema: {type: string}
+        - name: replace_phones
+          in: query
+          description: Replace the stored phone numbers of guardians, which otherwise stay with the warning kept_phone.
+          schema: {type: boolean}
         - name: deactivate_missing
           in: query
           description: >-
@@ -7232,6 +7252,23 @@ components:
           type: array
           items: {type: string}
           description: Titles of the columns to which phone_owner applies.
+        needs:
+          type: array
+          items: {type: string, enum: [matches, moves_down, staff_class, admins, confirm]}
+          description: >-
+            What the import waits for. It then changes nothing, dry_run is true, and the lines concerned are refused with
+            likely_match or unconfirmed. matches means that a question is open. moves_down means that ten pupils, or
+            several and more than a fifth of the file, move to a lower grade. staff_class means that pupils join a new
+            class that is named like the staff. admins and confirm occur only in a preview of the web interface.
+        questions:
+          type: array
+          items: {$ref: '#/components/schemas/ImportQuestion'}
+          description: Lines that match no user, but resemble one whom the file does not list.
+        homerooms:
+          type: array
+          items: {$ref: '#/components/schemas/ImportHomeroom'}
+          description: Classes that lose a teacher, or that gain one and then have several.
+        seq: {type: integer, description: Event by which the import can be undone; omitted if there is none.}
         past_days:
           type: array
           items: {$ref: '#/components/schemas/PastDays'}
@@ -7268,6 +7305,37 @@ components:
             properties:
               id: {type: integer, description: Id of the group.}
               name: {type: string, description: Name of the group in its last revision.}
+    ImportQuestion:
+      type: object
+      required: [id, row, name, role, people]
+      properties:
+        id: {type: string, description: Key of its answer in the parameter matches., examples: [3fa1c09b77e2]}
+        sheet: {type: string, description: 'Sheet of the line, if the file has several.'}
+        row: {type: integer, description: Line of the file., examples: [14]}
+        name: {type: string, description: Name in the line., examples: [Muhammad Rizki]}
+        login: {type: string, description: Identifier in the line.}
+        role: {type: string, enum: [student, teacher, admin], description: Role of the line.}
+        class: {type: string, description: Classes in the line.}
+        people:
+          type: array
+          description: Users whom the line may be about.
+          items:
+            type: object
+            required: [id, name, active]
+            properties:
+              id: {type: integer, description: Id of the user., examples: [57]}
+              name: {type: string, description: Name of the user., examples: [M. Rizki]}
+              login: {type: string, description: Sign-in name of the user.}
+              class: {type: string, description: Names of the user's classes.}
+              active: {type: boolean, description: False for a deactivated user.}
+        answer: {type: string, description: 'new, or the id of the chosen user; omitted while the question is open.'}
+    ImportHomeroom:
+      type: object
+      required: [class, before, after]
+      properties:
+        class: {type: string, description: Name of the class., examples: [X-1]}
+        before: {type: array, items: {type: string}, description: Names of its teachers before the import.}
+        after: {type: array, items: {type: string}, description: Names of its teachers after the import.}
     ImportSheet:
       type: object
       required: [read, rows]

@@ -99,13 +99,14 @@ func (a *API) postReport(r *auth.Request) error {
 // postImport starts a job that imports people and their classes from a spreadsheet.
 func (a *API) postImport(r *auth.Request) error {
 	q := r.Query("dry_run", "on", "deactivate_missing", "generate_passwords", "replace_passwords",
-		"columns", "sheets", "role", "ignore_headings", "phone_owner")
+		"columns", "sheets", "role", "ignore_headings", "phone_owner", "matches", "confirm", "replace_phones")
 	options := roster.Options{
 		DryRun: q.Flag("dry_run"), DeactivateMissing: q.Flag("deactivate_missing"),
 		GeneratePasswords: q.Flag("generate_passwords"), ReplacePasswords: q.Flag("replace_passwords"),
-		Mapping: roster.ReadMapping(q),
+		Mapping: roster.ReadMapping(q), Answers: roster.ReadAnswers(q), Accepted: roster.ReadConfirmed(q),
+		ReplacePhones: q.Flag("replace_phones"),
 	}
-	options.On, _ = q.Day("on")
+	options.On, options.MovesFirstDay = q.Day("on")
 	if err := q.Done(); err != nil {
 		return err
 	}

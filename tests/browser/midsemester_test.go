@@ -211,7 +211,7 @@ func (s *lateSchool) importList(file, totals, warning string) {
 		s.fail(fmt.Sprintf("the preview counts %q, want %q", got, totals))
 	}
 	s.follow(".report button.main")
-	s.awaitText("main", "Applied")
+	s.awaitText("main", "Imported")
 }
 
 func (s *lateSchool) countFrom(day time.Time) {

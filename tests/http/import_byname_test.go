@@ -19,6 +19,7 @@ func TestLineWithoutAKnownNumberIsMatchedByAUniqueName(t *testing.T) {
 
 	const pupils, staff = "nama,kelas,nisn,nis,jk,nama ayah\n", "nama guru,nip,email\n"
 	const rizki, unclear = pupils + "Muhammad Rizki,XI-1,0099002001", "name many_namesakes"
+	const asked = "name likely_match"
 	for name, c := range map[string]struct {
 		file, want string
 		isByName   bool
@@ -26,17 +27,17 @@ func TestLineWithoutAKnownNumberIsMatchedByAUniqueName(t *testing.T) {
 		"no number":         {pupils + "Wulan Sari,XI-2", "unchanged", true},
 		"capitals":          {pupils + "WULAN SARI,XI-2", "updated name", true},
 		"first NISN":        {rizki, "updated nisn", true},
-		"other class":       {pupils + "Wulan Sari,XI-1", "created", false},
-		"other NIS":         {rizki + ",999", "created", false},
+		"other class":       {pupils + "Wulan Sari,XI-1", asked, false},
+		"other NIS":         {rizki + ",999", asked, false},
 		"other sex":         {rizki + ",,P", "created", false},
-		"other father":      {rizki + ",,L,Slamet", "created", false},
+		"other father":      {rizki + ",,L,Slamet", asked, false},
 		"two pupils":        {pupils + "Eko,XI-1,0099002001", unclear, false},
 		"two lines":         {rizki + "\nMuhammad Rizki,XI-1,0099002002", unclear + ", " + unclear, false},
-		"own line follows":  {rizki + "\nMuhammad Rizki,XI-1,,103", "created, unchanged", false},
+		"own line follows":  {rizki + "\nMuhammad Rizki,XI-1,,103", asked + ", unchanged", false},
 		"the other of two":  {pupils + "Eko,XI-1\nEko,XI-1,,106", "unchanged, unchanged", true},
 		"staff without NIP": {staff + "Siti Rahayu,,", "unchanged", true},
 		"first NIP":         {staff + "Penjaga,78", "updated nip groups", true},
-		"account in use":    {staff + "Siti Rahayu,,lain@sekolah.test", "created", false},
+		"account in use":    {staff + "Siti Rahayu,,lain@sekolah.test", asked, false},
 	} {
 		r := w.finish(w.send(c.file, "dry_run=true"))
 		isByName := slices.ContainsFunc(r.Warnings, func(n roster.Diagnostic) bool { return n.Code == invalid.ByName })
@@ -49,13 +50,6 @@ func TestLineWithoutAKnownNumberIsMatchedByAUniqueName(t *testing.T) {
 	if u := w.storedUser(w.importFile(rizki, "").Items[0].ID); u.NIS != "103" || u.NISN != "0099002001" {
 		t.Errorf("the NISN went to %+v", u)
 	}
-}
-
-func TestImportWarnsOfANamesakeWithoutANumberOutsideTheClass(t *testing.T) {
-	t.Parallel()
-	w := newImportWorld(t)
-	w.importFile("nama,kelas\nEko,XI-2", "")
-	w.wantWarnings(w.importFile("nama,nis,kelas\nEko,106,XI-1", ""), "2 name is also that of a person without a number")
 }
 
 func TestPreviewExplainsTheEffectOfItsWarnings(t *testing.T) {

@@ -60,8 +60,7 @@ func TestChangedNumberMakesNoSecondPerson(t *testing.T) {
 	if dedi := w.importFile("nama,nisn\nDedi Kurnia,99001001", "").Items[0]; dedi.Login != "00123" {
 		t.Errorf("Dedi signs in as %q", dedi.Login)
 	}
-	w.wantWarnings(w.importFile("nama,nisn,kelas\nFani,0099001003,X-1", ""),
-		"2 name is also that of the person with 261108: if both are one person, add that to the line")
+	w.wantWaiting("nama,nisn,kelas\nFani,0099001003,X-1", "", "[matches]")
 }
 
 func TestPeopleWithAnyStoredIdentifierAreMatched(t *testing.T) {
@@ -109,7 +108,7 @@ func TestInvalidOptionalCellIsAWarning(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
 	r := w.importFile("nama;nis;nisn;email;kartu;kelas;grup\n"+
-		"Dewi;1;123;tu@sekolah.test;;X-1\nEka;2;#N/A;tu@sekolah.test;;10-1\nFani;3.001;;guru@sekolah.test;xyz;X-1\n"+
+		"Dewi;1;123;tu@sekolah.test;;X-1\nEka;2;#N/A;tu@sekolah.test;;10-1\nFitri;3.001;;guru@sekolah.test;xyz;X-1\n"+
 		"Gita;4 / 0099001004;;;;X-1;OSIS, Koor\n", "")
 	w.wantOutcomes(r, "created, created, created, created")
 	w.wantWarnings(r,
@@ -255,7 +254,7 @@ func TestDeactivatingAFifthNeedsASecondConfirmation(t *testing.T) {
 
 	// The school grows between the preview and its confirmation.
 	w.addPupil("Dewi", attendance.NIS, "1")
-	w.wantPage(w.get(adminID, w.next(fifth, "")), http.StatusOK, "kini tidak memuat 2 orang, saat diperiksa 1")
+	w.wantPage(w.get(adminID, w.next(fifth, "")), http.StatusOK, "data sekolah berubah", "menonaktifkan 2 dari 6")
 
 	more := w.preview(ani, "deactivate_missing", "on")
 	w.wantPage(w.postForm(adminID, more, readsSheet), http.StatusBadRequest,
@@ -296,16 +295,16 @@ func TestTemplateHasTextCellsAndKnownTitles(t *testing.T) {
 func TestImportWarnsOfAClassOnlyInTheFirstLine(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
-	w.importFile("kelas,nama,nis\n7A,Ani,101\n7A,Eka,102\n", "")
+	w.importFile("kelas,nama,nis\n7A,Dewi,101\n7A,Eka,102\n", "")
 
-	r := w.importFile("kelas,nama,nis\n8A,Ani,101\n,Eka,102\n", "")
+	r := w.importFile("kelas,nama,nis\n8A,Dewi,101\n,Eka,102\n", "")
 	w.wantWarnings(r, "3 class is not named: write it into the cell")
 }
 
 func TestHomeroomTeacherInAListOfPupilsIsNoPupil(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
-	r := w.importFile("nama,nis,kelas\nAni,101,7A\nSiti (Wali Kelas),197001011995012001,7A\n", "")
+	r := w.importFile("nama,nis,kelas\nDewi,101,7A\nSiti (Wali Kelas),197001011995012001,7A\n", "")
 	if r.Created != 1 || r.Errors != 1 || r.Items[1].Field != "role" {
 		t.Errorf("got %s", outcomes(r))
 	}

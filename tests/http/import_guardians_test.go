@@ -90,14 +90,26 @@ func TestPreviewAsksWhoseNumberItIs(t *testing.T) {
 	w.wantGuardians("map[Dewi:[parent Budi / Siti +6280011112233] Eka:[father Joko]]")
 }
 
-func TestImportWarnsOfAReplacedNumber(t *testing.T) {
+func TestImportReplacesACorrectedNumberOnlyOnRequest(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
 	const list = "nama,email,HP Ayah\nAni,ani@sekolah.test,080011112233"
+	correct := func() {
+		w.want(w.do(teacherID, "PATCH", "/api/v1/guardians/1", `{"phone":"080099998888"}`), http.StatusOK, "")
+	}
 	w.wantWarnings(w.importFile(list, ""))
-	w.want(w.do(teacherID, "PATCH", "/api/v1/guardians/1", `{"phone":"080099998888"}`), http.StatusOK, "")
-	const warning = "2 phone 0800-9999-8888 of a guardian is replaced by 0800-1111-2233"
-	w.wantPage(w.get(adminID, w.preview(list)), http.StatusOK, "0800-9999-8888", "0800-1111-2233")
-	w.wantWarnings(w.importFile(list, ""), warning)
-	w.wantWarnings(w.importFile(list, ""))
+	correct()
+	w.wantWarnings(w.importFile(list, ""), "2 phone 0800-9999-8888 of a guardian stays, although the file has 0800-1111")
+	w.wantGuardians("map[Ani:[father  +6280099998888]]")
+	w.wantWarnings(w.importFile(list, "replace_phones=true"), "2 phone 0800-9999-8888 of a guardian is replaced by")
+	w.wantGuardians("map[Ani:[father  +6280011112233]]")
+
+	correct()
+	page := w.preview(list)
+	wantAbsent(t, w.wantPage(w.get(adminID, page), http.StatusOK, "1 nomor HP berbeda", "0800-1111-2233"), applyButton)
+	page = w.next(page, "phones=replace")
+	w.wantPage(w.get(adminID, page), http.StatusOK, "1 nomor HP diganti", applyButton)
+	w.wantGuardians("map[Ani:[father  +6280099998888]]")
+	w.next(page, "")
+	w.wantGuardians("map[Ani:[father  +6280011112233]]")
 }

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/imports/roster"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
@@ -68,7 +67,7 @@ func TestLaterListCompletesPeopleWhoGotAUserNameFromASlip(t *testing.T) {
 	}
 }
 
-func TestLineIsMatchedRefusedOrWarnedOfAmongPeopleWithoutNumbers(t *testing.T) {
+func TestLineIsMatchedRefusedOrAskedAboutAmongPeopleWithoutNumbers(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
 	w.importFile(namesAndClasses, "")
@@ -77,18 +76,18 @@ func TestLineIsMatchedRefusedOrWarnedOfAmongPeopleWithoutNumbers(t *testing.T) {
 	w.importFile("nama,nis,kelas\nHana,2627.009,7A", "")
 	w.addPupil("Indra", attendance.Card, "0000000016") // as an import leaves him that stops before the classes
 
-	const twins = "name many_namesakes, name many_namesakes"
+	const twins, asked = "name many_namesakes, name many_namesakes", "name likely_match"
 	for name, c := range map[string]struct{ file, want, warnings string }{
 		"class in Roman":   {"nama,nis,kelas\nM. Rizky,102,VII A", "updated nis", "by_name"},
 		"no class column":  {"nama,nis\nM. Rizky,102", "class no_class_column", ""},
 		"two classes fit":  {"nama,nis\nDewi Sartika,101", "class no_class_column", ""},
 		"never in a class": {"nama,kelas\nIndra,7B", "updated class", "by_name"},
 		"NIS without dot":  {"nama,nis,kelas\nHana,2627009,7A", "unchanged", ""},
-		"other NIS":        {"nama,nis,kelas\nHana,2627010,7A", "created", "namesake"},
+		"other NIS":        {"nama,nis,kelas\nHana,2627010,7A", asked, ""},
 		"listed namesake":  {"nama,nis,kelas\nHana,2627010,7A\nHana,2627.009,7A", "created, unchanged", ""},
-		"other class":      {"nama,kelas\nM. Rizky,7B", "created", "no_number_yet"},
-		"fuller name":      {"nama,nis,kelas\nMuhammad Rizki Pratama,102,7A", "created", "similar_name"},
-		"deactivated":      {"nama,kelas\nJoko,7A", "created", "name_of_leaver"},
+		"other class":      {"nama,kelas\nM. Rizky,7B", asked, ""},
+		"fuller name":      {"nama,nis,kelas\nMuhammad Rizki Pratama,102,7A", asked, ""},
+		"deactivated":      {"nama,kelas\nJoko,7A", asked, ""},
 		"twins":            {"nama,kelas\nEko,7A\nEko,7A", twins, ""},
 		"boy and girl":     {"nama,kelas,jk\nEka,7A,L\nEka,7A,P", "created, created", ""},
 		"twin teachers":    {"nama guru\nEko\nEko", twins, ""},
@@ -127,7 +126,7 @@ func TestStoredPlaceholderIsNoNumber(t *testing.T) {
 		})
 
 		r := w.finish(w.send("nama,nis,kelas\n"+name+","+stored+",7B", "dry_run=true"))
-		if outcomes(r) != "created" || warningsAboutNames(r) != string(invalid.NoNumberYet) {
+		if outcomes(r) != "name likely_match" {
 			t.Errorf("%q matches a pupil of another class: %+v", stored, r)
 		}
 		w.wantOutcomes(w.importFile("nama,nis,kelas\n"+name+",1"+name+",7A", ""), "updated nis")

@@ -34,7 +34,7 @@ func TestImportMovesToTheNewClassOrWarns(t *testing.T) {
 	} {
 		file := fmt.Sprintf("Nama,Email,%s\nAni,ani@sekolah.test,%s", tt.titles, tt.cells)
 		w := newImportWorld(t)
-		report := w.importFile(file, "on="+w.day(9))
+		report := w.importFile(file, "")
 		w.wantOutcomes(report, tt.outcome)
 		if got := warningsOf(report); got != tt.warnings {
 			t.Errorf("%s: warnings %q, want %q", tt.titles, got, tt.warnings)

@@ -86,7 +86,7 @@ func (w importWorld) importFile(file, query string) roster.Report {
 		return report
 	}
 	dry, report := withoutEffect(query+"&dry_run=true"), w.finish(w.send(file, query))
-	dry.DryRun = !dry.DryRun
+	dry.DryRun, dry.Seq = false, report.Seq
 	if diff := cmp.Diff(report, dry, cmpopts.IgnoreFields(roster.Row{}, "ID", "Password")); diff != "" {
 		w.t.Errorf("the dry run differs:\n%s", diff)
 	}
@@ -508,7 +508,7 @@ func TestImportPageChecksAppliesAndPrints(t *testing.T) {
 		t.Errorf("pressing the button twice started %s and %s", applied, again)
 	}
 	w.work()
-	w.wantPage(w.get(adminID, applied), http.StatusOK, "Sudah diterapkan", applied+"/slips")
+	w.wantPage(w.get(adminID, applied), http.StatusOK, "Sudah diimpor", applied+"/slips")
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/people/import"), http.StatusOK, applied), checked)
 	w.wantPage(w.postForm(adminID, applied, readsSheet), http.StatusNotFound)
 	slips := w.get(adminID, applied+"/slips")

@@ -172,11 +172,20 @@ func TestHomeEndsATeacherWhoLeftHerClassInMidYear(t *testing.T) {
 	wantAbsent(t, s.page(adminID, "/admin"), `name="pick.2" value="on" checked`)
 }
 
-func TestImportSaysThatAMoveCancelsTheLastDay(t *testing.T) {
+func TestImportKeepsALastDay(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
-	id := w.importFile("nama,nis,kelas\nJoko,77,7A", "").Items[0].ID
-	w.node.setUp(t, attendance.PutUser{UserID: id, LastDay: new(mustDay(t, "2027-06-30"))})
+	id, last := w.importFile("nama,nis,kelas\nJoko,77,7A", "").Items[0].ID, mustDay(t, w.day(9))
+	w.node.setUp(t, attendance.PutUser{UserID: id, LastDay: &last})
 	w.wantOutcomes(w.importFile("nama,nis,kelas\nJoko,77,7A", ""), "unchanged")
-	w.wantOutcomes(w.importFile("nama,nis,kelas\nJoko,77,7B", ""), "moved class last_day")
+	w.wantOutcomes(w.importFile("nama,nis,kelas,grup\nJoko,77,7B,X-2", ""), "moved class")
+	w.wantMembers(9, "[3 4]", "[5 7]", "[]", "[7]")
+	w.wantMembers(10, "[3 4]", "[5]", "[]", "[]")
+
+	afterwards := w.importFile("nama,nis,kelas\nJoko,77,8A", "on="+w.day(10))
+	w.wantOutcomes(afterwards, "unchanged")
+	w.wantWarnings(afterwards, "2 class stays as it is, because the person's last day is "+w.day(9))
+	if got := w.storedUser(id).LastDay; got != last {
+		t.Errorf("the last day is %v, want %v", got, last)
+	}
 }

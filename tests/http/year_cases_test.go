@@ -1,14 +1,12 @@
 package http_test
 
 import (
-	"errors"
 	"net/http"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -258,10 +256,8 @@ func TestImportChangesNoMonthThatWasNotConfirmed(t *testing.T) {
 
 	beforeClosing := check()
 	o.closeNovember()
-	o.form(adminID, beforeClosing, readsSheet, http.StatusSeeOther)
-	if err := o.importer.jobs.work(t.Context()); !errors.Is(err, jobs.ErrPermanent) {
-		t.Errorf("the import that was checked before the closing ends with %v", err)
-	}
+	again := o.importer.next(beforeClosing, "")
+	wantParts(t, o.page(adminID, again), "Nothing was imported", "November 2026")
 	wantParts(t, o.posted(check(), readsSheet, http.StatusBadRequest), "Tick each closed month")
 	o.wantListed("group_id=1&month=2026-11", 1, "Ani", "Budi")
 }

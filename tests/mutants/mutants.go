@@ -735,9 +735,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "import-unconfirmed", breaks: "the page deactivates much of a school without a second confirmation",
-		edits: []edit{
-			{"school/imports/roster/importer.go", "if result.DeactivatesMany() && !given.Many {", "if false {"},
-		},
+		edits: []edit{{"school/imports/roster/importer.go", "!slices.Contains(given.Accepted, need)", "false"}},
 		pkgs: []string{"./tests/http"}, run: "TestDeactivatingAFifthNeedsASecondConfirmation",
 	},
 	{

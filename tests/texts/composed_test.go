@@ -53,7 +53,8 @@ func ofForms(s *source) map[string]values {
 	return map[string]values{
 		"input.*": s.from(templates, "input").and(limits, corrected),
 		"wrong.*": wrong.and(limits, sizes, corrected, identifiers,
-			s.among(templates, "trial"), s.among(templates, "periods"), s.among("ui", "really")),
+			s.among(templates, "trial"), s.among(templates, "periods"), s.among("ui", "really"),
+			s.from("school/imports/roster", "Need")),
 
 		"hourerror.*":  hours.and(s.among(templates, "days")),
 		"hourfield.*":  hours,
@@ -222,7 +223,7 @@ func ofAdmins(s *source) map[string]values {
 	steps := s.from(pages, "step.key").and(s.from("school/site/health", "BackupStep")).
 		and(s.from("school/site/health", "SheetStep"))
 	// A mistake in one of these refuses the whole file, and the page shows it without the name of its field.
-	const ofRequest = "header columns sheets phone_owner on deactivate_missing"
+	const ofRequest = "header columns sheets phone_owner on deactivate_missing matches"
 	fields := s.from(lists, "New()", "change()", "guardiansField").but(ofRequest)
 	reviews := s.from("school/checkin", "tapReview", "claimReview")
 	events := s.from(rules, "eventNames")
@@ -250,7 +251,7 @@ func ofAdmins(s *source) map[string]values {
 
 		"field.*":        fields.and(roster.Fields(), s.among(templates, "row")),
 		"flaw.*":         s.from("school/imports/calendar", "Code").but("table").and(s.among(pages, "known upload")),
-		"import.*":       s.from(lists, "Status").but("unknown").and(roles.after("created.")),
+		"import.*":       s.from(lists, "Status").but("unknown").and(roles.after("created."), s.among(pages, "open")),
 		"import.title.*": roles.but("admin"),
 		"phoneowner.*":   s.from(rules, "relationNames").and(s.among(lists, "pupil")),
 

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"sync/atomic"
 
@@ -41,20 +42,40 @@ type run struct {
 	progress func(done, of int)
 	hashing  chan struct{} // a semaphore with maxHashing slots
 
-	ignoresSheets bool             // a sheet was not read, although the user did not exclude it
-	impact        classlist.Impact // how the plan changes the class lists of past days
+	impact    classlist.Impact // how the plan changes the class lists of past days
+	job       string           // its id, which names the act that all its commands form
+	isResumed bool             // an earlier run of the job has made changes
 }
 
-// makePlan compares the entries of a file with the state.
-func (r *run) makePlan(ctx context.Context, entries []entry) error {
+// makePlan compares a file with the state.
+func (r *run) makePlan(ctx context.Context, file *parser) error {
 	_, err := r.caller.Read(ctx, r.consistency(), func(tx *access.Scope) (err error) {
 		today := r.today(tx)
-		r.On = cmp.Or(r.On, today)
-		if r.plan, err = newPlan(tx.ReadTx, r.caller.User.ID, today, r.Options, entries); err != nil {
+		r.On, r.isResumed = cmp.Or(r.On, today), r.actID(tx) != 0
+		if r.plan, err = newPlan(tx.ReadTx, r.caller.User.ID, today, r.Options, file); err != nil {
 			return err
 		}
 		r.impact, err = r.readImpact(tx.ReadTx, today)
 		return err
+	})
+	return err
+}
+
+// actID returns the id of the job's act. It returns 0 before the first change, and while a node of the cluster does not
+// know acts.
+func (r *run) actID(tx *access.Scope) uint64 {
+	return tx.ActNamed(r.caller.Principal(), attendance.NameAct(attendance.ImportAct, r.job))
+}
+
+// applyAsAct is like apply, but the changes form one act, whose id it adds to the report.
+func (r *run) applyAsAct(ctx context.Context, report *Report) error {
+	r.caller.BeginAct(attendance.ImportAct, r.job)
+	if err := r.apply(ctx, report); err != nil || r.DryRun {
+		return err
+	}
+	_, err := r.caller.Read(ctx, access.Strong, func(tx *access.Scope) error {
+		report.Seq = r.actID(tx)
+		return nil
 	})
 	return err
 }
@@ -72,7 +93,7 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 	}); err != nil {
 		return err
 	}
-	if err := r.move(ctx, r.rows, report); err != nil {
+	if err := r.move(ctx, slices.Concat(r.rows, r.replaced), report); err != nil {
 		return err
 	}
 
@@ -84,7 +105,7 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 			report.Slips++
 		}
 		for _, why := range w.warnings {
-			if IsAdminChange(why.Code) && !w.isPut { // The row was refused, so the role stays.
+			if NeedOf(why.Code) == ChangesAdmins && !w.isPut { // The row was refused, so the role stays.
 				continue
 			}
 			warning := newDiagnostic(w.Sheet, w.Line, w.Name, why.Field)
@@ -93,15 +114,7 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 		}
 	}
 
-	// Deactivate the missing users, unless a refused row or an unread sheet may list them.
-	if report.Errors > 0 || r.ignoresSheets {
-		report.KeptActive = len(r.missing)
-		return nil
-	}
-	// They also stay active if they are more than the dry run showed, and more than a fifth of the school.
-	if r.Previewed != nil && len(r.missing) > *r.Previewed && isMany(len(r.missing), r.active) {
-		why := invalid.New("file", invalid.TooManyMissing, len(r.missing), *r.Previewed)
-		report.Warnings = append(report.Warnings, newDiagnostic("", 0, "", why))
+	if len(r.deactivated()) == 0 {
 		report.KeptActive = len(r.missing)
 		return nil
 	}
@@ -201,30 +214,30 @@ func (r *run) put(ctx context.Context, w *work) (uint64, error) {
 	})
 }
 
-// move changes the memberships of the rows that are not refused, and creates the groups that they need. Users join
-// before they leave: the command that joins a class also leaves the old class, so a pupil is never without one. Second
-// classes are added after the joins, which would otherwise end them.
+// move changes the memberships of the rows that are not refused, and creates the groups that they need.
 func (r *run) move(ctx context.Context, rows []*work, report *Report) error {
-	byMove := make(map[move][]*work)
+	byMove, position := make(map[move][]*work), make(map[*attendance.Group]int)
 	for _, w := range rows {
 		for _, m := range w.moves {
 			byMove[m] = append(byMove[m], w)
 		}
 	}
-	// The three passes are: joins (the zero move), second classes, and departures.
-	for _, m := range []move{{}, {second: true}, {leave: true}} {
-		for _, g := range r.groups {
-			for _, part := range []store.Part{store.Member, store.Responsible} {
-				m.group, m.part = g, part
-				rows := slices.DeleteFunc(byMove[m], func(w *work) bool { return w.Status == Refused })
-				// A group with the id 0 does not exist yet.
-				if len(rows) > 0 && g.ID == 0 && !slices.Contains(report.NewGroups, g.Name) {
-					report.NewGroups = append(report.NewGroups, g.Name)
-				}
-				if err := r.join(ctx, m, rows); err != nil {
-					return err
-				}
-			}
+	for i, g := range r.groups {
+		position[g] = i
+	}
+	inOrder := func(a, b move) int {
+		return cmp.Or(cmp.Compare(a.step, b.step), position[a.group]-position[b.group], cmp.Compare(a.part, b.part),
+			cmp.Compare(a.days.Since, b.days.Since), cmp.Compare(a.days.Until, b.days.Until))
+	}
+
+	for _, m := range slices.SortedFunc(maps.Keys(byMove), inOrder) {
+		rows := slices.DeleteFunc(byMove[m], func(w *work) bool { return cmp.Or(w.successor, w).Status == Refused })
+		// A group with the id 0 does not exist yet.
+		if len(rows) > 0 && m.group.ID == 0 && !slices.Contains(report.NewGroups, m.group.Name) {
+			report.NewGroups = append(report.NewGroups, m.group.Name)
+		}
+		if err := r.join(ctx, m, rows); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -246,7 +259,7 @@ func (r *run) join(ctx context.Context, m move, rows []*work) (err error) {
 			users = append(users, w.ID)
 		}
 		slices.Sort(users)
-		_, err := r.step(ctx, m.command(users, r.On))
+		_, err := r.step(ctx, m.command(users))
 		if err == nil {
 			continue
 		}
@@ -256,29 +269,10 @@ func (r *run) join(ctx context.Context, m move, rows []*work) (err error) {
 			return err
 		}
 		for _, w := range part {
-			w.refuse(invalid.New(fieldOfKind[m.group.Kind], invalid.NotJoined, p.Title()))
+			cmp.Or(w.successor, w).refuse(invalid.New(fieldOfKind[m.group.Kind], invalid.NotJoined, p.Title()))
 		}
 	}
 	return nil
-}
-
-// command returns the command that makes a move for users on a day.
-func (m move) command(users []uint64, on attendance.Day) attendance.Body {
-	if m.second {
-		return attendance.PutGroup{GroupID: m.group.ID, AddMembers: users}
-	}
-	return attendance.Join{
-		GroupID: m.group.ID, Users: users, AsTeachers: m.part == store.Responsible, DayRange: m.stay(on),
-	}
-}
-
-// stay returns the days that a user spends in the group, starting with the day of the move. The range is empty if the
-// user leaves.
-func (m move) stay(on attendance.Day) attendance.DayRange {
-	if m.leave {
-		return attendance.DayRange{Since: on, Until: on}
-	}
-	return on.Onwards()
 }
 
 // createGroup creates a group, unless another import has just done that, and returns its id.

@@ -3,6 +3,7 @@ package roster
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/grade"
@@ -24,16 +25,18 @@ type candidate struct {
 	*attendance.User
 	// classes are a pupil's classes from the day of the import on. They are parsed, because one list has "7A" where
 	// the next has "VII A".
-	classes []grade.Class
+	classes   []grade.Class
+	className string // as the school spells them
 	// isUnplaced is true if the user has never been in a group. An interrupted import leaves such users.
 	isUnplaced bool
 }
 
 // unmatched contains the lines and the active users that no number connects.
 type unmatched struct {
-	lines     map[string][]*entry         // by nameKey
-	byName    map[string][]candidate      // by nameKey
-	byClass   map[grade.Class][]candidate // The zero class contains the teachers.
+	lines     map[string][]*entry // by nameKey
+	users     []candidate
+	byName    map[string][]candidate      // users without the administrators, by nameKey
+	hasLine   map[uint64]bool             // the users whose numbers occur in the file
 	shifted   map[string]bool             // by nameKey: the lines may be for the next school year
 	leftovers map[*entry]*attendance.User // the user whom an interrupted import created from a line
 	fitting   map[uint64][]*entry         // the first two lines that fit a user; see fitsAnother
@@ -52,16 +55,15 @@ const maxPairs = maxCompared * maxCompared
 func (p *planner) findUnmatched(entries []entry) error {
 	p.unmatched = unmatched{
 		lines: make(map[string][]*entry), byName: make(map[string][]candidate),
-		byClass: make(map[grade.Class][]candidate), shifted: make(map[string]bool),
+		hasLine: make(map[uint64]bool), shifted: make(map[string]bool),
 		leftovers: make(map[*entry]*attendance.User), fitting: make(map[uint64][]*entry),
 	}
 	// Collect the lines that no number connects with a user of the same name.
-	hasLine := make(map[uint64]bool)
 	for i := range entries {
 		e := &entries[i]
 		isKnown := false
 		for _, u := range p.stored.holders(e) {
-			hasLine[u.ID] = true
+			p.unmatched.hasLine[u.ID] = true
 			isKnown = isKnown || u == e.person || sameName(u.Name, e.user.Name)
 		}
 		if !isKnown && !e.hasLeft {
@@ -73,7 +75,7 @@ func (p *planner) findUnmatched(entries []entry) error {
 	// Collect the users whose numbers occur on no line.
 	for i := range p.stored.users {
 		u := &p.stored.users[i]
-		if !u.Active || hasLine[u.ID] || u.Role == attendance.Admin { // Only an identifier matches an administrator.
+		if !u.Active || p.unmatched.hasLine[u.ID] {
 			continue
 		}
 		if err := p.addCandidate(u); err != nil {
@@ -178,7 +180,7 @@ func isShifted(lines []*entry, namesakes []candidate) bool {
 	return hasMatch && hasPromoted
 }
 
-// addCandidate adds a user to the unmatched users, by name and by class.
+// addCandidate adds a user to the unmatched users.
 func (p *planner) addCandidate(u *attendance.User) error {
 	all, err := p.tx.MembershipsOf(u.ID)
 	if err != nil {
@@ -186,19 +188,21 @@ func (p *planner) addCandidate(u *attendance.User) error {
 	}
 
 	c := candidate{User: u, isUnplaced: len(all) == 0}
-	for _, m := range p.during(all, p.On.Onwards()) {
-		if m.isClass() && m.part == store.Member {
-			c.classes = append(c.classes, grade.Parse(m.group.Name))
+	seats := p.during(all, p.On.Onwards())
+	for _, s := range seats {
+		if s.isClass() && s.part == store.Member {
+			c.classes = append(c.classes, grade.Parse(s.group.Name))
 		}
 	}
-	if u.Role == attendance.Teacher {
+	c.className = strings.Join(classNames(seats), ", ")
+	if u.Role != attendance.Student {
 		c.classes = []grade.Class{{}}
 	}
 
-	key := nameKey(u.Name)
-	p.unmatched.byName[key] = append(p.unmatched.byName[key], c)
-	for _, class := range c.classes {
-		p.unmatched.byClass[class] = append(p.unmatched.byClass[class], c)
+	p.unmatched.users = append(p.unmatched.users, c)
+	if u.Role != attendance.Admin { // A name alone never matches an administrator.
+		key := nameKey(u.Name)
+		p.unmatched.byName[key] = append(p.unmatched.byName[key], c)
 	}
 	return nil
 }
@@ -300,9 +304,11 @@ func (e *entry) agreesWith(c candidate) bool {
 		return false
 	}
 
-	hasOtherEmail := c.Email != "" && e.user.Email != "" && !c.Has(e.identifier(attendance.Email))
-	hasOtherSex := c.Sex != 0 && e.user.Sex != 0 && c.Sex != e.user.Sex
-	return e.role() == c.Role && !e.differsFrom(c.User) && !hasOtherEmail && !hasOtherSex
+	return e.role() == c.Role && e.mayBe(c) && !e.differsFrom(c.User) && !e.hasOtherEmail(c)
+}
+
+func (e *entry) hasOtherEmail(c candidate) bool {
+	return c.Email != "" && e.user.Email != "" && !c.Has(e.identifier(attendance.Email))
 }
 
 // sharesPlace reports whether a candidate is a teacher, or may be in the class of a line. If the candidate has never

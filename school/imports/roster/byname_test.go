@@ -69,7 +69,7 @@ func planned(t *testing.T, state *store.State, file string) string {
 
 	var p *plan
 	must(t, state.View(func(tx *store.ReadTx) (err error) {
-		p, err = newPlan(tx, tx.Meta().NextUser, o.On, o, parsed.entries) // The caller is none of the pupils.
+		p, err = newPlan(tx, tx.Meta().NextUser, o.On, o, parsed) // The caller is none of the pupils.
 		return err
 	}))
 
@@ -92,28 +92,41 @@ func TestNobodyIsSilentlyMergedOrCreatedTwice(t *testing.T) {
 		unclear        = "many_namesakes"
 		twoUnclear     = unclear + ", " + unclear
 		twoMatched     = "updated by_name, updated by_name"
-		similar        = "created similar_name"
+		asked          = "likely_match"
 	)
 	for name, c := range map[string]struct{ stored, file, want string }{
 		"list without classes":   {"Siti,8B", "nama,nis|Siti,123", "no_class_column"},
 		"pupil without a class":  {"Siti", "nama,nis|Siti,123", "updated by_name"},
-		"namesake with a number": {"Siti,8B,122", "nama,nis|Siti,123", "created namesake"},
+		"namesake with a number": {"Siti,8B,122", "nama,nis|Siti,123", asked},
 
 		"next year":              {"Budi,7A", numbers + "Budi,7A,1|Budi,8A,2", twoUnclear},
 		"next year, mixed anew":  {"Budi,7A", names + "Budi,VIII C|Budi,7A", twoUnclear},
 		"next year, only names":  {"Budi,7A,1", names + "Budi,7A|Budi,8A", twoUnclear},
 		"next year, two stored":  {"Budi,7A|Budi,8A", names + "Budi,8A|Budi,9A", twoUnclear},
-		"next year, no newcomer": {"Budi,7A", names + "Budi,8A", "created no_number_yet"},
-		"column of new classes":  {"Budi,7A", "nama,kelas baru|Budi,8B", "created no_number_yet"},
+		"next year, no newcomer": {"Budi,7A", names + "Budi,8A", asked},
+		"column of new classes":  {"Budi,7A", "nama,kelas baru|Budi,8B", asked},
 		"both grades are stored": {"Budi,7A|Budi,8A", numbers + "Budi,7A,1|Budi,8A,2", twoMatched},
 		"two grades apart":       {"Budi,7A", numbers + "Budi,7A,1|Budi,9A,2", "updated by_name, created"},
 		"number tells who moves": {"Budi,7A,2", numbers + "Budi,7A,1|Budi,8A,2", "created, moved"},
 
-		"respelled, no class":     {"M. Rizky,7A", "nama,nis|Muhammad Rizki,1", similar},
-		"respelled, next grade":   {"M. Rizky,7A", numbers + "Muhammad Rizki,8A,1", similar},
-		"respelled, other naming": {"M. Rizky,7A", numbers + "Muhammad Rizki,7-1,1", similar},
+		"respelled, no class":     {"M. Rizky,7A", "nama,nis|Muhammad Rizki,1", asked},
+		"respelled, next grade":   {"M. Rizky,7A", numbers + "Muhammad Rizki,8A,1", asked},
+		"respelled, other naming": {"M. Rizky,7A", numbers + "Muhammad Rizki,7-1,1", asked},
 		"respelled, but listed":   {"M. Rizky,7A", names + "Rizki,8A|M. Rizky,7A", "created, unchanged by_name"},
 		"another name":            {"M. Rizky,7A", numbers + "Muhammad Fajar,8A,1", "created"},
+
+		"longer last name":         {"Gita Permata,7A", names + "Gita Permatasari,7A", asked},
+		"other last name":          {"Kirana Putri,7A", names + "Kirana Wijaya,7A", asked},
+		"first name elsewhere":     {"Kirana Putri,7A", names + "Kirana Wijaya,7B", "created"},
+		"common first name":        {"Siti Aminah,7A", names + "Siti Rahayu,7A", "created"},
+		"first name, two numbers":  {"Kirana Putri,7A,1", numbers + "Kirana Wijaya,7A,2", "created"},
+		"respelled, lost number":   {"M. Rizky,7A,1", names + "Muhammad Rizki,7B", asked},
+		"respelled, other number":  {"M. Rizky,7A,1", "nama,kelas,nisn|Muhammad Rizki,7A,0099001001", asked},
+		"mistyped number":          {"Siti,7A,122", numbers + "Siti,8A,132", asked},
+		"namesake of a new intake": {"Siti,9A,122", numbers + "Siti,7A,345", "created"},
+		"renamed and moved": {
+			"Kirana Putri,7A|Ani,7A", names + "Ani,7A|Kirana Wijaya,7B", "unchanged by_name, " + asked,
+		},
 
 		"interrupted, one created":  {"Siti", names + "Siti,7A|Siti,7B", "updated by_name, created"},
 		"interrupted, both created": {"Siti|Siti", names + "Siti,7A|Siti,7B", twoMatched},

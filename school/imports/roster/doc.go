@@ -39,11 +39,17 @@
 //     (byname.go). Matching treats a placeholder, such as "-" for a NIS, as an empty field, both in the file and in
 //     stored users.
 //   - A row without an identifier creates a user only if a later import can recognize that user: a teacher by the
-//     name, and a pupil by the name and the class. A new namesake of an unlisted user causes a warning (newcomers.go).
+//     name, and a pupil by the name and the class.
+//   - A row that resembles an unlisted user gets a question, and creates a user only after the answer (questions.go).
+//   - An import changes nothing while a question is open, while an implausible result is unconfirmed, or if its plan
+//     differs from its preview (consent.go).
+//   - All commands of a job form one act, which can be undone.
+//   - An import never cancels a planned last day, and a new homeroom teacher replaces the old one (homerooms.go).
 //   - A row renames a user only if enough other data confirms that they are the same person (identity.go).
 //   - A malformed identifier that is already stored still matches its user, and is kept.
 //   - A phone number is imported only if its column title or the Mapping identifies its owner. An import never
-//     removes a phone number, and replaces a guardian only if the file contains the existing guardian's name.
+//     removes a phone number, and replaces one only with ReplacePhones. It replaces a guardian only if the file
+//     contains the existing guardian's name.
 //   - New teachers, and teachers in a teacher list, join the staff department unless they have already belonged to a
 //     department.
 //   - A list's default role applies only to new users, and is never administrator. The job title, which determines

@@ -70,7 +70,7 @@ func (s listedSchool) upload(file []byte, o Options) (r Report) {
 	s.Must(err)
 
 	importer := Importer{Cluster: s.Cluster, Log: slog.New(slog.DiscardHandler)}
-	out, err := importer.Run(s.T.Context(), s.admin(), task, func(int, int) {})
+	out, err := importer.Run(s.T.Context(), s.admin(), "job", task, func(int, int) {})
 	s.Must(err)
 	s.Must(json.Unmarshal(out.Body, &r))
 	return r
@@ -226,7 +226,7 @@ func TestDownloadOfAnotherSchoolIsAnOrdinaryList(t *testing.T) {
 	}
 
 	pupils := people.DirectoryFilter{UserFilter: people.UserFilter{Role: attendance.Student}}
-	r := s.upload(other.download(pupils, "id", sheet.XLSX), Options{DryRun: true})
+	r := s.upload(other.download(pupils, "id", sheet.XLSX), Options{Answers: Answers{AllQuestions: New}, DryRun: true})
 	if row := r.Items[0]; row.ID == 2 || row.Login != "0041" || row.Class != "8A" || len(r.IgnoredColumns) > 0 {
 		t.Errorf("%+v, without the columns %q", row, r.IgnoredColumns)
 	}

@@ -134,13 +134,13 @@ func (p *planner) countStaff(group uint64) (teachers int, err error) {
 // list of teachers. It does not apply if the row names a department, or if the user has ever belonged to one, so a
 // teacher who was removed from the department stays out. all contains the user's stored memberships, and want contains
 // the groups that the row names.
-func (p *planner) joinsStaff(w *work, e *entry, all []store.Membership, want []move) bool {
+func (p *planner) joinsStaff(w *work, e *entry, all []store.Membership, want []seat) bool {
 	isNew := w.old.ID == 0 && w.Role == attendance.Teacher.String()
 	isListed := e.listRole == attendance.Teacher && w.Role != attendance.Student.String()
 	wasMember := slices.ContainsFunc(all, func(m store.Membership) bool {
 		return m.Part == store.Member && p.isDepartment(m.Group)
 	})
-	namesDepartment := slices.ContainsFunc(want, func(m move) bool { return !m.isClass() })
+	namesDepartment := slices.ContainsFunc(want, func(s seat) bool { return !s.isClass() })
 	return p.staff != nil && (isNew || isListed) && !wasMember && !namesDepartment
 }
 
@@ -233,7 +233,9 @@ func (p *planner) checkClass(w *work, e *entry) {
 // does not include the student.
 func (p *planner) checkPromotions(w *work, e *entry) {
 	for _, later := range p.promotions {
-		joins := func(m move) bool { return m.group.ID == later.From && m.part == store.Member && !m.leave }
+		joins := func(m move) bool {
+			return m.group.ID == later.From && m.part == store.Member && m.days.Has(later.On)
+		}
 		if later.On > p.On && slices.ContainsFunc(w.moves, joins) {
 			e.warn(classField, invalid.NotPromoted, p.byID[later.From].Name, later.On)
 		}
@@ -242,7 +244,7 @@ func (p *planner) checkPromotions(w *work, e *entry) {
 
 // isCoveredBy reports whether a heading names only a year, and the user already has a class in that year. For example,
 // a pupil of 7B stays in 7B under the heading "Kelas 7".
-func (e *entry) isCoveredBy(have []move) bool {
+func (e *entry) isCoveredBy(have []seat) bool {
 	return !e.isStatedClass && isYear(e.classes[0]) && slices.ContainsFunc(classNames(have), func(name string) bool {
 		return grade.Parse(name).Year == grade.Parse(e.classes[0]).Year
 	})

@@ -15,7 +15,8 @@ import (
 
 // This file merges the guardians on a line of an imported list (an entry) with those that a pupil already has. A pupil
 // has at most attendance.MaxGuardians. For example, if the father is stored without a phone number and the file has
-// one, the stored father gets that number.
+// one, the stored father gets that number. A stored number may be a teacher's correction, so the file replaces it only
+// with Options.ReplacePhones.
 
 // guardiansField stands for all guardians of a pupil, in Row.Changed and in warnings.
 const guardiansField = "guardians"
@@ -41,12 +42,16 @@ func (p *planner) planGuardians(w *work, e *entry) error {
 
 	slots, unplaced := mergeGuardians(stored, e.guardians)
 	for _, s := range slots {
+		if s.stored.Phone != "" && s.Phone != s.stored.Phone {
+			if !p.ReplacePhones { // The name stays with its number.
+				e.warn(phoneField, invalid.KeptPhone, s.stored.Phone.Display(), s.Phone.Display())
+				continue
+			}
+			e.warn(phoneField, invalid.ReplacedPhone, s.stored.Phone.Display(), s.Phone.Display())
+		}
 		if s.Guardian != s.stored {
 			w.guardians = append(w.guardians, guardianChange{s.id, s.seq, s.Guardian})
 			w.change(guardiansField)
-		}
-		if s.stored.Phone != "" && s.Phone != s.stored.Phone {
-			e.warn(phoneField, invalid.ReplacedPhone, s.stored.Phone.Display(), s.Phone.Display())
 		}
 	}
 	for _, g := range unplaced {

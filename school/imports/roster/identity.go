@@ -114,7 +114,7 @@ func (p *planner) compare(e *entry, u attendance.User, guardians []attendance.Gu
 	have := p.during(all, p.On.Only())
 	switch {
 	case len(e.classes) == 0 || len(classNames(have)) == 0:
-	case slices.ContainsFunc(have, func(m move) bool { return slices.Contains(p.named(e.classes[0]), m.group) }):
+	case slices.ContainsFunc(have, func(s seat) bool { return slices.Contains(p.named(e.classes[0]), s.group) }):
 		l.class = agrees
 	default:
 		l.class = differs

@@ -18,22 +18,28 @@ import (
 
 // runImport runs the job of an import for a user, and returns its report.
 func runImport(s *schooltest.School, user uint64, file string, how spec) (Report, error) {
+	result, err := runJob(s, user, file, how)
+	return result.Report, err
+}
+
+// runJob runs the job of an import for a user. The secret serves as the id of the job.
+func runJob(s *schooltest.School, user uint64, file string, how spec) (result Result, _ error) {
 	owner, err := s.Cluster.OwnerAmong(s.T.Context(), access.Principal, user, 0, attendance.Sender{})
 	if err != nil {
-		return Report{}, err
+		return result, err
 	}
 	raw, err := json.Marshal(how)
 	s.Must(err)
 
 	m := Importer{Cluster: s.Cluster, Log: slog.New(slog.DiscardHandler)}
 	m.Hash = func(context.Context, string) (string, error) { return "", nil }
-	out, err := m.Run(s.T.Context(), owner, jobs.Task{Spec: raw, File: []byte(file)}, func(int, int) {})
+	task := jobs.Task{Spec: raw, File: []byte(file)}
+	out, err := m.Run(s.T.Context(), owner, string(how.Secret), task, func(int, int) {})
 	if err != nil {
-		return Report{}, err
+		return result, err
 	}
-	var result Result
 	s.Must(json.Unmarshal(out.Body, &result))
-	return result.Report, nil
+	return result, nil
 }
 
 // The import moves Ani, removes Budi, readmits Citra, and adds Dewi in a new class.
@@ -56,14 +62,15 @@ func TestConfirmationCoversAResumedImport(t *testing.T) {
 
 		how := spec{Options: Options{On: schooltest.Monday + 2, DeactivateMissing: true}, Secret: []byte("second")}
 		check := how
-		check.DryRun = true
-		shown, err := runImport(s, admin, after, check)
+		check.DryRun, check.KeepFile = true, true
+		shown, err := runJob(s, admin, after, check)
 		s.Must(err)
 		if !slices.Equal(shown.Months(), []string{"2026-11"}) {
 			s.T.Fatalf("the check shows %+v", shown.Impact)
 		}
 
 		how.Confirmed = &classlist.Confirmation{Since: shown.Since(), Months: shown.Months()}
+		how.Plan, how.Accepted = shown.Plan, shown.Needs
 		inject(func() { _, err = runImport(s, admin, after, how) })
 		if err != nil {
 			_, err = runImport(s, admin, after, how)
@@ -75,4 +82,30 @@ func TestConfirmationCoversAResumedImport(t *testing.T) {
 			s.T.Errorf("the import has left changes undone: %+v", rest)
 		}
 	})
+}
+
+func TestLaterFirstDayNamesItsPastDaysAndSparesAClosedMonth(t *testing.T) {
+	const file = "nama,nis,kelas\nWulan,1,7A\n"
+	s := schooltest.New(t)
+	admin := s.AddUser("Admin", attendance.Admin)
+	s.AddSchedule(0, facts.UsualWeek())
+	_, err := runImport(s, admin, file, spec{})
+	s.Must(err)
+
+	s.At(schooltest.Monday+10, "09:00")
+	check := spec{Options: Options{DryRun: true, On: schooltest.Monday + 3, MovesFirstDay: true}}
+	r, err := runImport(s, admin, file, check)
+	s.Must(err)
+	if r.Updated != 1 || len(r.People) != 1 || r.People[0].Removed != 3 {
+		t.Errorf("the dry run reports %+v", r)
+	}
+
+	november := recap.Selection{Days: schooltest.Monday.Month(), View: recap.Days}
+	_, err = recap.Close(t.Context(), s.Caller(admin), november, "")
+	s.Must(err)
+	r, err = runImport(s, admin, file, check)
+	s.Must(err)
+	if r.Unchanged != 1 {
+		t.Errorf("after the closing, the dry run reports %+v", r)
+	}
 }

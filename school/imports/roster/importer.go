@@ -1,7 +1,6 @@
 package roster
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -54,9 +53,17 @@ type Options struct {
 	// the result, too.
 	KeepFile bool
 	Mapping  Mapping `json:",omitzero"`
-	// ConfirmedAdmins contains the adminKey of each change of administrators that a person has confirmed. Confirm sets
-	// it. It is nil without a preview.
-	ConfirmedAdmins map[string]bool `json:",omitzero"`
+
+	Answers Answers `json:",omitempty"`
+	// Accepted contains the implausible results that the user has confirmed.
+	Accepted []Need `json:",omitempty"`
+	// ReplacePhones lets the file replace the stored phone numbers of guardians.
+	ReplacePhones bool `json:",omitempty"`
+	// MovesFirstDay means that the user has chosen On. It then also becomes the first day of each pupil who is already
+	// in the class of her line, but has no attendance before that day.
+	MovesFirstDay bool `json:",omitempty"`
+	// FileName is shown with the result. Optional.
+	FileName string `json:",omitempty"`
 }
 
 // spec contains the parameters of a job. Redis stores it as JSON, and a later release may run the job. So a field
@@ -65,8 +72,8 @@ type spec struct {
 	Options
 	Secret []byte            // from which the generated passwords are derived
 	Began  attendance.Millis // replicated clock before the first run
-	// Previewed is the number of deactivations that a person has seen and confirmed; nil without a preview.
-	Previewed *int `json:",omitempty"`
+	// Preview is the id of the job whose report the user has confirmed, and Plan is that job's Result.Plan.
+	Preview, Plan string `json:",omitempty"`
 	// Confirmed contains the changes of past days that a person has accepted; nil without a preview.
 	Confirmed *classlist.Confirmation `json:",omitempty"`
 	// MinIndex is the Raft index that the node had seen when it received the request. A dry run on another node waits
@@ -74,34 +81,41 @@ type spec struct {
 	MinIndex uint64 `json:",omitempty"`
 }
 
+// hasPreview reports whether the job applies a dry run that the user has confirmed.
+func (s spec) hasPreview() bool { return s.Confirmed != nil }
+
 // Result is the result of a job.
 type Result struct {
 	Report
+	FileName string `json:"file_name,omitempty"`
+	// IsOutdated reports that the job was to apply a preview, but the school has changed since. The result is then the
+	// new preview, as with KeepFile.
+	IsOutdated bool `json:"outdated,omitempty"`
 
 	// The rest is set only with KeepFile.
-	File     []byte            `json:"file,omitempty"`
-	Mapping  Mapping           `json:"mapping,omitzero"`
+	File []byte `json:"file,omitempty"`
+	Plan string `json:"plan,omitempty"` // a hash of the changes
+	Choices
 	Examples map[string]string `json:"examples,omitempty"` // the first value of a column, by title
 	Fault    *Diagnostic       `json:"fault,omitempty"`    // an invalid header; the report then has no rows
 }
 
-// ErrUnconfirmed means that an import deactivates more than a fifth of the school, and the caller has not confirmed
-// that.
-var ErrUnconfirmed = problem.InvalidField("confirm", invalid.Missing)
-
-// ErrUnconfirmedAdmins means that an import changes who is an administrator, and the caller has not confirmed that.
-var ErrUnconfirmedAdmins = problem.InvalidField("admins", invalid.Missing)
+// Choices contains what the user can change in a preview.
+type Choices struct {
+	Mapping       Mapping `json:"mapping,omitzero"`
+	Answers       Answers `json:"answers,omitempty"`
+	ReplacePhones bool    `json:"replace_phones,omitempty"`
+}
 
 // Consent contains what a person has confirmed after a dry run.
 type Consent struct {
-	Many   bool     // the deactivation of more than a fifth of the school
-	Admins bool     // the changes of who is an administrator
-	Months []string // the closed months, whose reports are signed, that may change
+	Accepted []Need
+	Months   []string // the closed months, whose reports are signed, that may change
 }
 
 // Start starts an import. Errors of the options and of the file as a whole are returned at once.
 func (m *Importer) Start(ctx context.Context, c *access.Caller, file []byte, o Options) (jobs.Job, error) {
-	if err := o.Mapping.check(); err != nil {
+	if err := cmp.Or(o.Mapping.check(), o.Answers.check()); err != nil {
 		why, _ := errors.AsType[invalid.Field](err)
 		return jobs.Job{}, problem.InvalidQuery(why)
 	}
@@ -120,28 +134,31 @@ func (m *Importer) kept(ctx context.Context, c *access.Caller, dryRun jobs.Job) 
 	if result, err = m.Result(ctx, c, dryRun.ID); err != nil {
 		return result, s, err
 	}
-	if json.Unmarshal(dryRun.Spec, &s) != nil || !s.KeepFile {
+	if json.Unmarshal(dryRun.Spec, &s) != nil || result.File == nil {
 		return result, s, problem.NotFound("The job has no file.")
 	}
 	return result, s, nil
 }
 
-// Recheck repeats a dry run that had KeepFile, with another mapping. The sheets and columns that the mapping leaves
+// Recheck repeats a dry run that had KeepFile, with other choices. The sheets and columns that the mapping leaves
 // open stay as the dry run has read them.
-func (m *Importer) Recheck(ctx context.Context, c *access.Caller, dryRun jobs.Job, how Mapping) (jobs.Job, error) {
+func (m *Importer) Recheck(ctx context.Context, c *access.Caller, dryRun jobs.Job, how Choices) (jobs.Job, error) {
 	result, s, err := m.kept(ctx, c, dryRun)
 	if err != nil {
 		return jobs.Job{}, err
 	}
-	if s.Mapping, err = revise(result, how); err != nil {
+	s.DryRun, s.KeepFile = true, true
+	s.Answers, s.ReplacePhones = how.Answers, how.ReplacePhones
+	s.Accepted = nil
+	if s.Mapping, err = revise(result, how.Mapping); err != nil {
 		return jobs.Job{}, err
 	}
 	return m.Start(ctx, c, result.File, s.Options)
 }
 
 // Confirm starts the import that a dry run with KeepFile has checked. A second call returns the same job, unless that
-// has failed. It returns an error unless the consent covers the dry run. The import deactivates many people, and
-// changes an administrator, only if the dry run did.
+// has failed. It returns an error unless the consent covers the dry run. If the import would differ from the dry
+// run, it changes nothing, and its result is the new preview.
 func (m *Importer) Confirm(ctx context.Context, c *access.Caller, dryRun jobs.Job, given Consent) (jobs.Job, error) {
 	result, s, err := m.kept(ctx, c, dryRun)
 	if err != nil {
@@ -151,29 +168,24 @@ func (m *Importer) Confirm(ctx context.Context, c *access.Caller, dryRun jobs.Jo
 	if result.Fault != nil {
 		return jobs.Job{}, problem.InvalidField("columns", invalid.Missing)
 	}
-	if result.DeactivatesMany() && !given.Many {
-		return jobs.Job{}, ErrUnconfirmed
-	}
-	s.ConfirmedAdmins = make(map[string]bool)
-	for _, row := range result.AdminChanges() {
-		s.ConfirmedAdmins[row.adminKey()] = true
-	}
-	if len(s.ConfirmedAdmins) > 0 && !given.Admins {
-		return jobs.Job{}, ErrUnconfirmedAdmins
+	for _, need := range result.Needs {
+		if need == NeedMatches || !slices.Contains(given.Accepted, need) {
+			return jobs.Job{}, problem.InvalidField(string(need), invalid.Missing)
+		}
 	}
 	s.Confirmed = &classlist.Confirmation{Since: result.Since(), Months: given.Months}
 	if !s.Confirmed.Covers(result.Impact) {
 		return jobs.Job{}, problem.InvalidField("closed", invalid.Missing)
 	}
-	// An import inherits the random secret of its dry run, which therefore identifies an earlier confirmation.
 	for _, job := range m.Recent(ctx) {
 		var other spec
-		if json.Unmarshal(job.Spec, &other) == nil && bytes.Equal(other.Secret, s.Secret) && job.State != jobs.Failed {
+		if json.Unmarshal(job.Spec, &other) == nil && other.Preview == dryRun.ID && job.State != jobs.Failed {
 			return job, nil
 		}
 	}
 	s.DryRun, s.KeepFile = false, false
-	s.Previewed = &result.Deactivated
+	s.Preview, s.Plan = dryRun.ID, result.Plan
+	s.Accepted = result.Needs
 	return m.start(ctx, c, result.File, s)
 }
 
@@ -235,10 +247,12 @@ func (m *Importer) Result(ctx context.Context, c *access.Caller, id string) (r R
 	return r, nil
 }
 
-// Run runs the task of an import. progress is called concurrently, with numbers of rows. After an error, the next run
-// continues.
-func (m *Importer) Run(ctx context.Context, c *access.Caller, t jobs.Task, progress func(done, of int)) (out jobs.Result, err error) {
-	r := &run{Importer: m, caller: c, progress: progress, hashing: make(chan struct{}, maxHashing)}
+// Run runs the import with a job's id and task. progress is called concurrently, with numbers of rows. After an error,
+// the next run continues.
+func (m *Importer) Run(
+	ctx context.Context, c *access.Caller, id string, t jobs.Task, progress func(done, of int),
+) (out jobs.Result, err error) {
+	r := &run{Importer: m, caller: c, progress: progress, hashing: make(chan struct{}, maxHashing), job: id}
 	if err := json.Unmarshal(t.Spec, &r.spec); err != nil {
 		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}
@@ -248,30 +262,40 @@ func (m *Importer) Run(ctx context.Context, c *access.Caller, t jobs.Task, progr
 	}
 
 	// Plan the changes.
-	r.ignoresSheets = len(file.ignoredSheets) > 0
-	if err := r.makePlan(ctx, file.entries); err != nil {
+	if err := r.makePlan(ctx, file); err != nil {
 		return out, err
-	}
-	if r.Confirmed != nil && !r.Confirmed.Covers(r.impact) {
-		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, errImpactGrew)
 	}
 	file.entries = nil // The plan has replaced them, so free their memory.
 
+	// An import that has to wait becomes a dry run.
+	isOutdated := r.isOutdated()
+	if isOutdated {
+		r.DryRun, r.KeepFile = true, true
+		r.Accepted = nil
+	}
+	needs, plan := r.needs(), r.digest()
+	if len(needs) > 0 && !r.DryRun {
+		r.DryRun = true
+		r.refuseUnconfirmed(needs)
+	}
+
 	// Make the changes, and report them.
-	result := Result{Report: Report{
+	result := Result{FileName: r.FileName, IsOutdated: isOutdated, Report: Report{
+		Needs: needs, Questions: r.questions, Homerooms: r.homerooms,
 		DryRun: r.DryRun, On: r.On.String(), Rows: len(r.rows), Active: r.active, Items: []Row{}, Impact: r.impact,
 		Sheets: file.sheets, Tables: file.tables, Columns: file.columns, IgnoredColumns: file.ignoredColumns(),
 		IgnoredSheets: file.ignoredSheets, SkippedRows: slices.Concat(file.skipped, r.leavers),
 		Warnings: slices.Concat(file.question(), file.warnings, r.warnings), PhoneColumns: file.phoneColumns,
 	}}
-	if err := r.apply(ctx, &result.Report); err != nil {
+	if err := r.applyAsAct(ctx, &result.Report); err != nil {
 		return out, fmt.Errorf("import stopped early: %w", err)
 	}
 	grade.Sort(result.NewGroups, func(name string) string { return name })
 	m.Log.Info("imported users", "by", c.User.ID, "dry_run", r.DryRun, "rows", result.Rows, "created", result.Created,
 		"updated", result.Updated, "moved", result.Moved, "deactivated", result.Deactivated, "errors", result.Errors)
 	if r.KeepFile {
-		result.File, result.Mapping = t.File, r.Mapping
+		result.File, result.Plan = t.File, plan
+		result.Choices = Choices{r.Mapping, r.Answers, r.ReplacePhones}
 		result.Examples, result.Fault = file.examples, file.fault
 	}
 	out.Body, err = json.Marshal(result)

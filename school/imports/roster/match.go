@@ -48,8 +48,7 @@ func readDirectory(tx *store.ReadTx) (directory, error) {
 		byStem: make(map[string][]holding), byName: make(map[string][]*attendance.User),
 		inactive: make(map[string][]*attendance.User),
 	}
-	for id := uint64(1); id < tx.Meta().NextUser; id++ { // Users are never deleted.
-		u, err := tx.User(id)
+	for u, err := range tx.AllUsers() {
 		if err != nil {
 			return d, err
 		}

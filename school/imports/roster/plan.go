@@ -12,8 +12,7 @@ import (
 )
 
 // This file compares the entries (parsed lines) of an imported list with the stored users, and plans the changes
-// without making them. For example, if the file has Budi in 8A and he is stored in 7A, his work contains two moves:
-// join 8A, and leave 7A. apply.go carries out the plan.
+// without making them. apply.go carries out the plan.
 
 // work contains the planned changes for one person, and their progress.
 type work struct {
@@ -27,19 +26,15 @@ type work struct {
 	moves    []move
 	warnings []warning
 
+	// named contains the groups that the row names, and own the classes among them that come from the class column.
+	named, own   []seat
+	keepsClasses bool  // the row repeats the stored classes, which named then omits
+	successor    *work // in plan.replaced: the row of the teacher who takes over
+
 	guardians     []guardianChange // the changes that are yet to be made
 	guardiansDone int
 
 	isPut bool // put is done
-}
-
-// move is a change of a membership on the day of the import.
-type move struct {
-	group *attendance.Group // its id is 0 until it is created
-	part  store.Part        // member, or responsible teacher
-	leave bool
-	// second marks a class that a student joins today without leaving the others.
-	second bool
 }
 
 // plan is the difference between a file and a state.
@@ -51,6 +46,20 @@ type plan struct {
 	warnings []Diagnostic
 	missing  []*work // active users to deactivate
 	active   int     // users before the import
+
+	questions []Question
+	replaced  []*work // the homeroom teachers whose classes others take over
+	homerooms []Homeroom
+
+	ignoresSheets bool // a sheet was not read, although the user did not exclude it
+}
+
+// deactivated returns the missing users, unless a refused row or an unread sheet may list them.
+func (p *plan) deactivated() []*work {
+	if p.ignoresSheets || slices.ContainsFunc(p.rows, func(w *work) bool { return w.Status == Refused }) {
+		return nil
+	}
+	return p.missing
 }
 
 // planner builds a plan. If one of its methods returns an invalid.Field, the row is rejected.
@@ -70,20 +79,22 @@ type planner struct {
 
 	classmates map[namedPlace][]*entry // like lines, but by name and class
 	unmatched  unmatched
-	created    map[*work]*entry
+	matches    map[*entry]*match
 	promotions []attendance.Promotion // each class's latest promotion to the next school year
 
 	classless string // place of the last header that checkClass has warned of
 	needsRole bool   // The plan has a warning that rows lack their role.
 }
 
-// newPlan plans the import of entries. caller is the id of the importing user.
-func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, entries []entry) (_ *plan, err error) {
+// newPlan plans the import of a file. caller is the id of the importing user.
+func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, file *parser) (_ *plan, err error) {
+	entries := file.entries
 	p := &planner{
+		plan:    plan{ignoresSheets: len(file.ignoredSheets) > 0},
 		Options: o, tx: tx, caller: caller, today: today,
 		keys: make(map[string]string), matched: make(map[uint64]string), lines: make(map[string][]*entry),
 		checked: make(map[*attendance.Group]bool), roles: make(map[attendance.Role]bool),
-		created: make(map[*work]*entry), classmates: make(map[namedPlace][]*entry),
+		matches: make(map[*entry]*match), classmates: make(map[namedPlace][]*entry),
 	}
 
 	// Read the stored users and groups.
@@ -111,6 +122,12 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 	if err := p.findUnmatched(entries); err != nil {
 		return nil, err
 	}
+	if err := p.matchAll(entries); err != nil {
+		return nil, err
+	}
+	if err := p.ask(entries); err != nil {
+		return nil, err
+	}
 
 	// Plan each row, and then what depends on all matches.
 	for i := range entries {
@@ -123,7 +140,11 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 	if err := p.findMissing(); err != nil {
 		return nil, err
 	}
-	p.checkCreated()
+	if err := p.planHomerooms(); err != nil {
+		return nil, err
+	}
+	p.checkSignIn()
+	p.checkMovesDown()
 	p.addLeavers(entries)
 	planned := p.plan // The rest of the planner is not kept while the import runs.
 	return &planned, nil
@@ -138,9 +159,10 @@ func (p *planner) addRow(e *entry) error {
 	if !refused {
 		p.checkClass(w, e)
 		p.checkPromotions(w, e)
+		w.checkStaffClass(e)
 		w.warnings = e.warnings
 		if w.Status == Created {
-			p.addCreated(w, e)
+			p.setKey(w, e)
 		}
 		return err
 	}
@@ -195,10 +217,31 @@ func (p *planner) possibleUsers(e *entry) (all []*attendance.User) {
 	return all
 }
 
-// identify finds the user of a row, and leaves the row with the identifiers that the user is to have.
+// matchAll fills p.matches for the lines of people who have not left.
+func (p *planner) matchAll(entries []entry) error {
+	for i := range entries {
+		e := &entries[i]
+		if e.hasLeft {
+			continue
+		}
+		m := &match{err: e.wrong}
+		if m.err == nil {
+			m.user, m.err = p.match(e)
+		}
+		if _, isRefusal := errors.AsType[invalid.Field](m.err); m.err != nil && !isRefusal {
+			return m.err
+		}
+		p.matches[e] = m
+	}
+	return nil
+}
+
+// identify sets the user of a row, and leaves the row with the identifiers that the user is to have.
 func (p *planner) identify(w *work, e *entry) (err error) {
-	if w.old, err = p.match(e); err != nil {
-		return err
+	m := p.matches[e]
+	w.old = m.user
+	if m.err != nil {
+		return m.err
 	}
 	if w.old.ID == 0 {
 		p.dropTaken(e, 0)
@@ -212,9 +255,6 @@ func (p *planner) identify(w *work, e *entry) (err error) {
 
 // planRow fills w with the changes for an entry: the user's fields and password, the groups, and a pupil's guardians.
 func (p *planner) planRow(w *work, e *entry) error {
-	if e.wrong != nil {
-		return e.wrong
-	}
 	if err := p.identify(w, e); err != nil {
 		return err
 	}
@@ -238,9 +278,7 @@ func (p *planner) planRow(w *work, e *entry) error {
 	if err := p.checkUser(w, e, u); err != nil {
 		return err
 	}
-	if err := p.checkAdministration(w, e); err != nil {
-		return err
-	}
+	w.checkAdministration(e)
 	if u.Role == attendance.Teacher {
 		p.planPost(w, e)
 	}
@@ -314,124 +352,6 @@ func (w *work) diff(row attendance.User) {
 	}
 }
 
-// namedGroups returns a joining move for each group that a row names. own is the subset for the classes that come from
-// the class column, rather than from the groups column.
-func (p *planner) namedGroups(e *entry, role attendance.Role) (named, own []move, err error) {
-	for i, name := range slices.Concat(e.classes, e.groups) {
-		field := groupsField
-		if i < len(e.classes) {
-			field = classField
-		}
-		found := p.named(name)
-		if len(found) > 1 {
-			return nil, nil, invalid.New(field, invalid.ManyGroups, shorten(name))
-		}
-		p.checkNewGroup(e, found[0])
-		m := move{group: found[0], part: store.Member}
-		if m.isClass() && role != attendance.Student {
-			m.part = store.Responsible
-		}
-		if slices.Contains(named, m) {
-			continue
-		}
-		named = append(named, m)
-		if m.isClass() && field == classField {
-			own = append(own, m)
-		}
-	}
-	if role == attendance.Student && len(own) > 1 {
-		return nil, nil, invalid.New("class", invalid.ManyClasses)
-	}
-	return named, own, nil
-}
-
-// planMoves plans that a user joins the groups that the row names. If the class column names a class, the user also
-// leaves every class that the row does not name.
-func (p *planner) planMoves(w *work, e *entry, role attendance.Role) error {
-	all, err := p.tx.MembershipsOf(w.ID)
-	if err != nil {
-		return err
-	}
-	// have contains the user's groups on the day of the import. later also contains those that begin afterwards.
-	have, later := p.during(all, p.On.Only()), p.during(all, p.On.Onwards())
-	if !w.old.Active { // A person who returns must rejoin the groups that the departure has ended.
-		lasting := p.during(all, (p.today + 1).Onwards())
-		have = slices.DeleteFunc(have, func(m move) bool { return !slices.Contains(lasting, m) })
-	}
-	// A class from a heading applies only to students. A bare year, such as "Kelas 7", leaves a student of 7B in 7B.
-	if e.isSheetClass && len(e.classes) > 0 && (role != attendance.Student || e.isCoveredBy(have)) {
-		e.classes = nil
-	}
-	want, own, err := p.namedGroups(e, role)
-	if err != nil {
-		return err
-	}
-	if p.joinsStaff(w, e, all, want) {
-		want = append(want, move{group: p.staff, part: store.Member})
-	}
-
-	// Plan the joins. The command that joins a class takes a student out of all others. So a further class from the
-	// groups column is a second class, and must be joined again after a change of class.
-	changesClass := role == attendance.Student && len(own) > 0 && !slices.Contains(have, own[0])
-	for _, m := range want {
-		isOtherClass := func(other move) bool { return other.isClass() && other != m }
-		second := m.isClass() && m.part == store.Member && !slices.Contains(own, m) &&
-			slices.ContainsFunc(slices.Concat(want, later), isOtherClass)
-		switch {
-		case slices.Contains(have, m) && (!second || !changesClass):
-			continue
-		case second && p.On != p.today: // The command for a second class has no date.
-			return invalid.New("groups", invalid.SecondClass)
-		}
-		w.moves = append(w.moves, move{group: m.group, part: m.part, second: second})
-		w.change(fieldOfKind[m.group.Kind])
-		if m.isClass() && m.part == store.Member && !second && w.old.Active && w.old.LastDay != 0 {
-			w.change("last_day") // A move to a class cancels it.
-		}
-	}
-
-	// Plan the departures. In a complete list, an empty class cell also ends the user's classes.
-	if replaces := len(own) > 0 || (p.DeactivateMissing && e.hasClassColumn); !replaces {
-		w.Class = strings.Join(classNames(slices.Concat(have, w.moves)), ", ")
-		return nil
-	}
-	w.Class = strings.Join(classNames(want), ", ")
-	for _, m := range later {
-		switch {
-		case !m.isClass() || slices.Contains(want, m):
-		case slices.Contains(have, m):
-			w.Status, w.OldClass = Moved, strings.Join(classNames(have), ", ")
-			w.moves = append(w.moves, move{group: m.group, part: m.part, leave: true})
-		case changesClass: // the new class replaces a planned one, too
-			w.change("later_classes")
-		}
-	}
-	return nil
-}
-
-var fieldOfKind = map[attendance.GroupKind]string{attendance.Class: "class", attendance.Department: "groups"}
-
-func (m move) isClass() bool { return m.group.Kind == attendance.Class }
-
-func classNames(moves []move) (names []string) {
-	for _, m := range moves {
-		if m.isClass() {
-			names = append(names, m.group.Name)
-		}
-	}
-	return names
-}
-
-// during returns a joining move for each membership that overlaps a period. It omits archived groups.
-func (p *planner) during(all []store.Membership, period attendance.DayRange) (moves []move) {
-	for _, m := range all {
-		if m.Days.Overlaps(period) && !p.tx.IsArchived(m.Group) {
-			moves = append(moves, move{group: p.byID[m.Group], part: m.Part})
-		}
-	}
-	return moves
-}
-
 // findMissing counts the active users. With DeactivateMissing, it also fills p.missing with the users whom the file
 // lacks, but only for roles that occur in the file. So a list of pupils deactivates no teacher. Administrators are
 // never deactivated.
@@ -459,11 +379,11 @@ func (p *planner) findMissing() error {
 			continue // joins the school later
 		}
 		w := &work{Row: Row{Status: Deactivated, ID: id, Name: u.Name, Login: u.SignInName(), Role: u.Role.String()}}
-		w.moves = p.during(all, p.On.Onwards())
-		for i := range w.moves {
-			w.moves[i].leave = true
+		seats := p.during(all, p.On.Onwards())
+		for _, s := range seats {
+			w.moves = append(w.moves, move{seat: s, step: leave, days: noDaysFrom(p.On)})
 		}
-		w.Class = strings.Join(classNames(w.moves), ", ")
+		w.Class = strings.Join(classNames(seats), ", ")
 		p.missing = append(p.missing, w)
 	}
 	return nil

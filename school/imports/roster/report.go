@@ -54,6 +54,11 @@ type Report struct {
 
 	Guardians    int      `json:"guardians,omitempty"` // created or changed
 	PhoneColumns []string `json:"phone_columns,omitempty"`
+
+	Needs     []Need     `json:"needs,omitempty"`
+	Questions []Question `json:"questions,omitempty"`
+	Homerooms []Homeroom `json:"homerooms,omitempty"`
+	Seq       uint64     `json:"seq,omitempty"` // an event of the import, by which it can be undone
 }
 
 // Table is a list of people in a file. The schema ImportTable describes its fields.

@@ -2,7 +2,6 @@ package roster
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -10,8 +9,7 @@ import (
 )
 
 // This file keeps an import of people from changing permissions unnoticed. For example, a row with the role "admin"
-// makes its person an administrator. The preview (a dry run) warns of each such row, and the import that follows
-// refuses a change that the user has not confirmed.
+// makes its person an administrator. The report warns of each such row, and a preview needs a confirmation.
 
 // chooseRole sets the role of a line that creates a person. It takes the column role, or else the column for the role
 // of new people, or else the default role of the list. Only the first can make an administrator.
@@ -40,27 +38,12 @@ func (r *Report) AdminChanges() (rows []Row) {
 	return rows
 }
 
-// IsAdminChange reports whether a code is that of a warning about one of the AdminChanges.
-func IsAdminChange(code invalid.Code) bool {
-	return code == invalid.GainsAdmin || code == invalid.LosesAdmin
-}
-
-// adminKey identifies the change of a row in a preview, and in the import that applies the preview.
-func (r Row) adminKey() string { return fmt.Sprintf("%s %d %s", r.Place(), r.ID, r.Role) }
-
-// checkAdministration warns of a row that changes who is an administrator. After a preview, it returns an error unless
-// the user has confirmed this change. A role may have been edited since the preview.
-func (p *planner) checkAdministration(w *work, e *entry) error {
-	code := invalid.GainsAdmin
+// checkAdministration warns of a row that changes who is an administrator.
+func (w *work) checkAdministration(e *entry) {
 	if w.LosesAdmin() {
-		code = invalid.LosesAdmin
-	} else if !w.GainsAdmin() {
-		return nil
+		e.warn(roleField, invalid.LosesAdmin)
 	}
-
-	if p.ConfirmedAdmins != nil && !p.ConfirmedAdmins[w.adminKey()] {
-		return invalid.New(roleField, invalid.UnseenAdmin)
+	if w.GainsAdmin() {
+		e.warn(roleField, invalid.GainsAdmin)
 	}
-	e.warn(roleField, code)
-	return nil
 }

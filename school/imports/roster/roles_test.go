@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/schooltest"
 )
 
@@ -67,17 +68,15 @@ func TestEachChangeOfAdministratorsIsReportedAndMustHaveBeenPreviewed(t *testing
 		t.Fatalf("the dry run reports %s", got)
 	}
 
-	confirmed := map[string]bool{shown.Items[0].adminKey(): true, shown.Items[2].adminKey(): true}
-	r, err := runImport(s, caller, file, spec{Options: Options{ConfirmedAdmins: confirmed}})
+	// Bayu has lost the role since the preview, so the file would now make him an administrator again.
+	preview, err := runJob(s, caller, file+"Bayu,bayu,admin\n", spec{Options: Options{DryRun: true, KeepFile: true}})
 	must(t, err)
-	const confirmedWarnings = "Adi: loses_admin, Nia: gains_admin"
-	if got := rolesIn(r); got != "updated teacher, unseen_admin admin, created admin, "+confirmedWarnings {
-		t.Errorf("the import reports %s", got)
-	}
-
-	r, err = runImport(s, caller, file, spec{Options: Options{ConfirmedAdmins: map[string]bool{}}})
+	s.Do(attendance.PutUser{UserID: preview.Items[3].ID, Role: attendance.Teacher})
+	how := spec{Options: Options{Accepted: preview.Needs}, Plan: preview.Plan, Confirmed: &classlist.Confirmation{}}
+	how.Secret = []byte("second")
+	r, err := runJob(s, caller, file+"Bayu,bayu,admin\n", how)
 	must(t, err)
-	if got := rolesIn(r); got != "unchanged teacher, unseen_admin admin, unchanged admin" {
-		t.Errorf("after a preview without such changes, the import reports %s", got)
+	if !r.IsOutdated || !r.DryRun || len(r.AdminChanges()) != 4 || fmt.Sprint(r.Needs) != "[admins]" {
+		t.Errorf("the import reports %+v", r)
 	}
 }

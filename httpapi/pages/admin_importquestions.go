@@ -1,0 +1,150 @@
+package pages
+
+import (
+	"maps"
+	"net/url"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// The preview of an import asks whether a line is about a stored person, whether to replace phone numbers, and whether
+// an implausible result is meant. This file builds those parts, and reads the answers.
+
+const (
+	manyQuestions = 3 // from this number on, the page offers one answer for all
+	tickExamples  = 5 // people who are shown above a checkbox
+)
+
+func questionInput(q roster.Question) string { return "match-" + q.ID }
+
+// readChoices returns the choices of a dry run with the changes that its form has made, and whether there are any.
+func readChoices(values url.Values, checked roster.Result) (c roster.Choices, changed bool) {
+	c.Mapping, changed = readMapping(values, checked)
+	c.ReplacePhones = checked.ReplacePhones
+	if values.Has("phones") {
+		c.ReplacePhones, changed = values.Get("phones") == "replace", true
+	}
+
+	// An answer for all replaces the earlier answers, but not those that the same form has changed.
+	c.Answers = make(roster.Answers)
+	if all := values.Get("match-all"); all != "" {
+		c.Answers[roster.AllQuestions], changed = roster.Answer(all), true
+	} else {
+		maps.Copy(c.Answers, checked.Answers)
+	}
+	for _, q := range checked.Questions {
+		if answer := roster.Answer(values.Get(questionInput(q))); answer != "" && answer != q.Answer {
+			c.Answers[q.ID], changed = answer, true
+		}
+	}
+	return c, changed
+}
+
+// readConsent returns what the form of a dry run has confirmed.
+func readConsent(in *form, checked roster.Result) roster.Consent {
+	isUnticked := func(need roster.Need) bool { return in.text(string(need)) == "" }
+	return roster.Consent{
+		Accepted: slices.DeleteFunc(slices.Clone(checked.Needs), isUnticked), Months: in.confirmation().Months,
+	}
+}
+
+// uiImportQuestions returns the questions of a preview, the open ones first. Another report has no form, and so shows none.
+func uiImportQuestions(r roster.Result, lists *longLists) (out ui.ImportQuestions) {
+	if r.File == nil {
+		return out
+	}
+	out.Count, out.Open = len(r.Questions), r.OpenQuestions()
+	out.HasAnswerForAll = out.Count >= manyQuestions
+	out.IsUnclear = out.Open > 0 && r.Answers[roster.AllQuestions] != ""
+
+	var open, answered []ui.ImportQuestion
+	for _, q := range r.Questions {
+		if q.Answer == "" {
+			open = append(open, uiImportQuestion(q))
+		} else {
+			answered = append(answered, uiImportQuestion(q))
+		}
+	}
+	out.Rows, out.Rest = shorten(lists, "matches", append(open, answered...), func(q ui.ImportQuestion) entry {
+		stored := q.People[0]
+		if stored.Name == q.Line.Name {
+			stored.Name = ""
+		}
+		return entry{changeOf(stored.Class, q.Line.Class), changeOf(stored.Name, q.Line.Name)}
+	})
+	return out
+}
+
+func uiImportQuestion(q roster.Question) ui.ImportQuestion {
+	out := ui.ImportQuestion{
+		Input: questionInput(q), Place: q.Place(), Line: ui.ImportMatch{Name: q.Name, Login: q.Login, Class: q.Class},
+		IsPupil: q.Role == attendance.Student.String(), IsNew: q.Answer == roster.New,
+	}
+	for _, p := range q.People {
+		out.People = append(out.People, ui.ImportMatch{
+			Name: p.Name, Login: p.Login, Class: p.Class, HasLeft: !p.Active,
+			Answer: string(p.Answer()), IsChosen: p.Answer() == q.Answer,
+		})
+	}
+	return out
+}
+
+// uiImportTicks returns a checkbox for each need of a preview whose questions are answered.
+func uiImportTicks(r roster.Result) (ticks []ui.ImportTick) {
+	for _, need := range r.Needs {
+		tick := ui.ImportTick{Field: string(need)}
+		switch need {
+		case roster.DeactivatesMany:
+			tick.Count, tick.Of = r.Deactivated, r.Active
+		case roster.ChangesAdmins:
+			for _, row := range r.AdminChanges() {
+				if row.GainsAdmin() {
+					tick.Gain = append(tick.Gain, uiImportRow(row))
+				} else {
+					tick.Lose = append(tick.Lose, uiImportRow(row))
+				}
+			}
+		default:
+			addTickRows(&tick, r.RowsWith(need))
+		}
+		ticks = append(ticks, tick)
+	}
+	return ticks
+}
+
+// addTickRows adds the number, the classes and some examples of the people whom a checkbox is about.
+func addTickRows(tick *ui.ImportTick, rows []roster.Row) {
+	tick.Count = len(rows)
+	for i, row := range rows {
+		if i < tickExamples {
+			tick.Rows = append(tick.Rows, uiImportRow(row))
+		}
+		if !slices.Contains(tick.Classes, row.Class) {
+			tick.Classes = append(tick.Classes, row.Class)
+		}
+	}
+}
+
+func uiHomerooms(r roster.Result) (all []ui.ImportHomeroom) {
+	for _, h := range r.Homerooms {
+		stays := func(name string) bool { return slices.Contains(h.After, name) }
+		all = append(all, ui.ImportHomeroom{
+			Class: h.Class, Teachers: h.After, Replaced: slices.DeleteFunc(slices.Clone(h.Before), stays),
+		})
+	}
+	return all
+}
+
+func uiPhones(r roster.Result) ui.ImportPhones {
+	out := ui.ImportPhones{AreReplaced: r.ReplacePhones}
+	for _, d := range r.Warnings {
+		if d.Code == invalid.KeptPhone || d.Code == invalid.ReplacedPhone {
+			out.Count++
+		}
+	}
+	return out
+}
