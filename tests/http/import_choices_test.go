@@ -62,7 +62,7 @@ func TestPreviewDescribesASheetByTheRowsThatItStores(t *testing.T) {
 	page := w.preview("Daftar Guru\nnama,nis,peran,kelas,status\n" +
 		"Lama,701,siswa,IX-1,Lulus\n123,702,siswa,IX-2,\nDewi,703,siswa,10.1,\n")
 	sheets := between(t, w.wantPage(w.get(adminID, page), http.StatusOK), `class="card sheets"`, "</section>")
-	wantParts(t, sheets, "X-1", "Dewi", "1 orang", "Sudah keluar, dilewati: 1", "Ditolak: 1")
+	wantParts(t, sheets, "X-1", "Dewi", "1 orang", "Sudah keluar: 1", "Ditolak: 1")
 	wantAbsent(t, sheets, "IX-", texttest.Phrase(t, "import.sheet.teachers", "Daftar guru"))
 }
 

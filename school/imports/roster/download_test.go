@@ -214,6 +214,12 @@ func TestEditedDownloadChangesOnlyItsPerson(t *testing.T) {
 	}
 }
 
+func TestDownloadWithDecomposedAccentsChangesNothing(t *testing.T) {
+	s := newListedSchool(t)
+	s.AddUser("Jos\u00e9", attendance.Student)
+	s.wantNoEffect("decomposed", []byte(strings.Replace(s.csv(), "\u00e9", "e\u0301", 1)), Options{})
+}
+
 func TestDownloadOfAnotherSchoolIsAnOrdinaryList(t *testing.T) {
 	s, other := newListedSchool(t), newListedSchool(t)
 	other.Clock.Set(other.Clock.Now().Add(time.Minute))

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/imports/table"
@@ -59,8 +61,9 @@ func (l *list) textsOf(row table.Row) map[string]string {
 // disarmed matches the apostrophe that a CSV file has before a text that could begin a formula, and captures that text.
 var disarmed = regexp.MustCompile(`'([ "]*[=+@-])`)
 
-// plain returns the form of a text that is the same before and after its way through a file.
-func plain(text string) string { return unwrap(disarmed.ReplaceAllString(text, "$1")) }
+// plain returns the form of a text that is the same before and after its way through a file. A program may save
+// é as an e and an accent.
+func plain(text string) string { return norm.NFC.String(unwrap(disarmed.ReplaceAllString(text, "$1"))) }
 
 // recognize sets the person of each line with a valid reference, and removes the unedited cells from the line. It skips
 // a line with another name, which may be a copy that was overwritten with a newcomer.
