@@ -132,7 +132,8 @@ func (u usage) faults(texts map[string]string) (all []string) {
 
 var (
 	// users are the folders whose strings may be keys.
-	users = regexp.MustCompile(`^(ui|httpapi/pages|school/reports|school/acts|school/imports/calendar|node/setup)/`)
+	users = regexp.MustCompile(`^(ui|httpapi/pages|school/reports|school/acts|school/imports/calendar|node/setup)/|` +
+		`^school/imports/roster/download\.go$`)
 	// lookups are the functions of templates and JavaScript whose first argument is a key.
 	lookups = []string{"t", "count", "say", "text", "texts.get", "texts.count", "words.count", "words.byCount"}
 	// namers are the functions of templates whose first argument names a template, a field or a prefix.
