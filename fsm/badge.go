@@ -16,24 +16,52 @@ const maxAcceptedPerCommand = 16
 // acceptBadges accepts today's waiting check-ins for each badge that was just assigned to u. old is the user before the
 // change. It accepts nothing for users who assign a badge to themselves.
 func (a *applier) acceptBadges(u, old attendance.User) error {
+	assigned := slices.DeleteFunc(u.Identifiers(), func(id attendance.Identifier) bool {
+		return !id.Kind.IsBadge() || old.Has(id)
+	})
+	return a.acceptWaiting(u, assigned, a.today(), maxAcceptedPerCommand)
+}
+
+// acceptRestoredBadges is like acceptBadges for the badges that an undo has given back to u, who has lacked them from
+// the day since on.
+func (a *applier) acceptRestoredBadges(u, old attendance.User, since attendance.Day) error {
+	var restored []attendance.Identifier
+	for _, id := range u.Indexed() {
+		if slices.Contains(old.Indexed(), id) {
+			continue
+		}
+		if id.Kind == attendance.NIS || id.Kind == attendance.NISN {
+			id.Kind = attendance.Barcode
+		}
+		if id.Kind.IsBadge() && !slices.Contains(restored, id) {
+			restored = append(restored, id)
+		}
+	}
+	return a.acceptWaiting(u, restored, since, maxRegained)
+}
+
+// acceptWaiting accepts at most limit waiting check-ins with the badges of u, from the day since until today.
+func (a *applier) acceptWaiting(
+	u attendance.User, badges []attendance.Identifier, since attendance.Day, limit int,
+) error {
 	if !u.Active || a.sentBy(u.ID) {
 		return nil
 	}
 	var reviews []uint64 // collected first, because each decision deletes its row
-	for _, id := range u.Identifiers() {
-		if !id.Kind.IsBadge() || old.Has(id) {
-			continue
-		}
+	for _, id := range badges {
 		// The loop sets id.Value to each spelling in turn.
 		for _, id.Value = range a.spellings(id) {
-			for _, seq := range a.UnknownBadges(a.today(), id) {
-				if len(reviews) == maxAcceptedPerCommand {
-					break
+			for day := since; day <= a.today(); day++ {
+				for _, seq := range a.UnknownBadges(day, id) {
+					if len(reviews) == limit {
+						break
+					}
+					reviews = append(reviews, seq)
 				}
-				reviews = append(reviews, seq)
 			}
 		}
 	}
+
 	reviewer := a.withoutKey()
 	for _, seq := range reviews {
 		if err := reviewer.acceptIfServed(seq, u.ID); err != nil {

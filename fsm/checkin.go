@@ -74,10 +74,6 @@ func (a *applier) decideFor(
 	if tap.Reason != attendance.NoReason {
 		return a.decide(attendance.TapReview, tap)
 	}
-	isOtherGroup, err := a.isOutsideDeviceGroups(tap, user.ID)
-	if err != nil {
-		return attendance.Outcome{}, err
-	}
 	mayCheckIn, err := a.MayCheckIn(user, tap.At)
 	if err != nil {
 		return attendance.Outcome{}, err
@@ -88,11 +84,23 @@ func (a *applier) decideFor(
 		return a.rejectOrReview(tap, in, attendance.UnknownUser)
 	case !mayCheckIn:
 		return a.rejectOrReview(tap, in, attendance.InactiveUser)
+	}
+	return a.decideForActive(tap, in.Session)
+}
+
+// decideForActive is the rest of decideFor, for a user whose account admits the check-in.
+func (a *applier) decideForActive(tap attendance.Tap, session attendance.Span) (attendance.Outcome, error) {
+	isOtherGroup, err := a.isOutsideDeviceGroups(tap, tap.UserID)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+
+	switch {
 	case isOtherGroup:
 		tap.Reason = attendance.OtherGroup
 		return a.decide(attendance.TapReview, tap)
 	case tap.IsClaim():
-		return a.claim(tap, in.Session)
+		return a.claim(tap, session)
 	}
 	return a.applyRule(tap, attendance.TapAccepted, attendance.TapDuplicate)
 }
@@ -353,6 +361,11 @@ func (a *applier) indexCheckIn(event attendance.Event, tap attendance.Tap) error
 	a.CountCheckIn(tap.Day, event.Type)
 	if tap.CopyOf != 0 { // The trail of the first decision lists the events about further copies.
 		if err := a.AddTrail(tap.CopyOf, event.Seq); err != nil {
+			return err
+		}
+	}
+	if tap.Reason == attendance.InactiveUser && a.level >= attendance.UndoLevel {
+		if err := a.AddTurnedAway(event.Seq, tap); err != nil {
 			return err
 		}
 	}

@@ -175,6 +175,8 @@
 //   - Existing events never change. Each reverted change gets the event of the ordinary command that would make it.
 //   - A value is reverted only if its content is still what the act left. Days of an account or a membership are
 //     reverted up to the first day that has changed since. A new person stays if she was changed or has attendance.
+//   - A day that an account regains, also by a backdated return, gets the check-ins that the account has turned away.
+//     No day with attendance becomes inactive or classless.
 //   - A restored fact keeps its Seq, and so its precedence and its author. A restored day has no list change.
 //   - An undo never restores a password, a session, an API token or a guardian's link. It keeps identifiers unique, and
 //     an administrator in place. Users cannot undo a ruling about themselves.

@@ -82,7 +82,10 @@ func (a *applier) backdateReturn(u attendance.User, since attendance.Day) error 
 	if err := a.overruleListChanges(all, regained[0].Since); err != nil {
 		return err
 	}
-	return a.PutInactiveDays(u.ID, inactive.Without(since.Onwards()))
+	if err := a.PutInactiveDays(u.ID, inactive.Without(since.Onwards())); err != nil {
+		return err
+	}
+	return a.regainDays(u, inactive.With(a.today().Only()), 0) // Today was inactive until now, too.
 }
 
 // updateLastDays updates the last days of the pupils whose classes the command has just changed. change is the detail

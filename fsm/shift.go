@@ -304,8 +304,31 @@ func (a *applier) decideAgain(s attendance.Shift, e attendance.Event, old attend
 // sender.
 func (a *applier) decideAsSender(
 	s attendance.Shift, e attendance.Event, old attendance.Tap,
-) (_ attendance.Outcome, err error) {
-	// Clear the results of the old decision. An unknown card keeps its value, so that it can still be assigned.
+) (attendance.Outcome, error) {
+	tap, err := a.undecided(old)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	if err := a.withdrawNeighbours(s, tap); err != nil {
+		return attendance.Outcome{}, err
+	}
+	if e.Type == attendance.TapReview {
+		return a.asSender(e).reviewAgain(tap)
+	}
+	return a.asSender(e).applyRule(tap, attendance.TapAccepted, attendance.TapDuplicate)
+}
+
+// asSender returns an applier for the user or device that sent the check-in in e, and the node that received it.
+func (a *applier) asSender(e attendance.Event) *applier {
+	sender := *a
+	sender.Principal, sender.Node = e.Evidence().By, e.ReceivedBy()
+	sender.via = e.Via
+	return &sender
+}
+
+// undecided returns a check-in without the results of its decision, and with the day and direction of its time.
+func (a *applier) undecided(old attendance.Tap) (_ attendance.Tap, err error) {
+	// An unknown card keeps its value, so that it can still be assigned.
 	tap := withoutPersonalData(old)
 	if tap.UserID == 0 {
 		tap.Badge = old.Badge
@@ -320,22 +343,9 @@ func (a *applier) decideAsSender(
 	day, minute := a.Params().Zone.Day(tap.At)
 	tap.Day, tap.Minute = day, uint16(minute)
 	if tap.BySchedule { // The schedule determines whether this is an arrival or a departure.
-		if tap.Kind, err = a.DirectionFor(a.level, tap.UserID, tap.At); err != nil {
-			return attendance.Outcome{}, err
-		}
+		tap.Kind, err = a.DirectionFor(a.level, tap.UserID, tap.At)
 	}
-
-	// Decide as the user or device that sent the check-in, and as the node that received it.
-	sender := *a
-	sender.Principal, sender.Node = e.Evidence().By, e.ReceivedBy()
-	sender.via = e.Via
-	if err := a.withdrawNeighbours(s, tap); err != nil {
-		return attendance.Outcome{}, err
-	}
-	if e.Type == attendance.TapReview {
-		return sender.reviewAgain(tap)
-	}
-	return sender.applyRule(tap, attendance.TapAccepted, attendance.TapDuplicate)
+	return tap, err
 }
 
 // reviewAgain decides a check-in that was waiting for a review. It opens a new review unless the wrong time was the

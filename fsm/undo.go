@@ -25,7 +25,7 @@ func (a *applier) undo(b attendance.Undo) (attendance.Outcome, error) {
 		return a.refuse(reason, act.ID)
 	}
 
-	if err := a.withoutKey().revertAll(step.Reverts); err != nil {
+	if err := a.withoutKey().revertAll(act, step.Reverts); err != nil {
 		return attendance.Outcome{}, err
 	}
 	detail, err := a.describeStep(b, act, step)
@@ -78,14 +78,14 @@ func (a *applier) describeStep(b attendance.Undo, act store.Act, step store.Undo
 }
 
 // revertAll makes the reverts that do not stay.
-func (a *applier) revertAll(all []store.Revert) error {
+func (a *applier) revertAll(act store.Act, all []store.Revert) error {
 	all = slices.DeleteFunc(slices.Clone(all), func(x store.Revert) bool { return x.Stays })
 	// The memberships of all people come first, so that each group is updated only once, and is empty in time.
 	if err := a.revertMemberships(all); err != nil {
 		return err
 	}
 	for _, x := range all {
-		if err := a.revert(x); err != nil {
+		if err := a.revert(act, x); err != nil {
 			return err
 		}
 	}
@@ -93,19 +93,19 @@ func (a *applier) revertAll(all []store.Revert) error {
 }
 
 // revert makes one revert, except for its memberships.
-func (a *applier) revert(x store.Revert) error {
+func (a *applier) revert(act store.Act, x store.Revert) error {
 	switch x.Kind {
 	case store.FactRevert:
 		return a.revertFact(x.Before.Fact, x.After.Fact)
 	case store.CheckInRevert:
 		return a.revertCheckIn(x.After.CheckIn)
 	case store.AccountRevert:
-		return errors.Join(a.revertAccount(x.Before.User, x.After.User), a.RestoreDays(x))
+		return a.revertAccount(act, x)
 	case store.MembershipRevert:
 		return a.RestoreDays(x)
 	case store.PersonRevert:
 		for _, part := range x.Parts {
-			if err := a.revert(part); err != nil {
+			if err := a.revert(act, part); err != nil {
 				return err
 			}
 		}
@@ -167,21 +167,26 @@ func (a *applier) revertCheckIn(e attendance.Event) error {
 	return nil
 }
 
-// revertAccount stores the account u in place of old. The password stays, and ended sessions stay ended.
-func (a *applier) revertAccount(u, old attendance.User) error {
+// revertAccount stores the earlier account and its days. The password stays, and ended sessions stay ended.
+func (a *applier) revertAccount(act store.Act, x store.Revert) error {
+	u, old := x.Before.User, x.After.User
 	u.UpdatedAt = a.Meta().Clock
 	typ := attendance.UserUpdated
 	if endsSessions(old, u, "") {
 		typ = attendance.UserDeactivated
 		u.SessionEpoch++
 	}
-	if err := a.saveUser(u, old); err != nil {
+	if err := errors.Join(a.saveUser(u, old), a.RestoreDays(x)); err != nil {
+		return err
+	}
+	if err := a.regainDays(u, x.After.Inactive, act.At); err != nil {
 		return err
 	}
 	if _, err := a.appendEvent("", typ, attendance.UserChange{User: u}); err != nil {
 		return err
 	}
-	return a.acceptBadges(u, old)
+	since, _ := a.Params().Zone.Day(min(act.At, a.Meta().Clock))
+	return a.acceptRestoredBadges(u, old, since)
 }
 
 // revertMemberships stores the earlier memberships of all reverts, and puts them into effect. It records no list

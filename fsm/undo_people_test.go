@@ -250,3 +250,46 @@ func TestErasureAndRetentionDeleteReplacedValues(t *testing.T) {
 		t.Errorf("rows after the retention: %v", rows)
 	}
 }
+
+func TestUndoOfAnImportHidesNoAttendance(t *testing.T) {
+	for _, wasActive := range []bool{false, true} {
+		c := newRunningSchool(t)
+		c.done(takeOut(1, c.today(), 2))
+		c.done(attendance.PutUser{UserID: 2, Active: &wasActive})
+		c.nextDay()
+		seq := c.inAct(anImport, attendance.PutUser{UserID: 2, Name: "Lama", Active: new(true)}, moveTo(1, c.today(), 2))
+		c.nextDay()
+		c.do(arrivalOf(2))
+
+		stays := "account 2, memberships 2"
+		if wasActive {
+			stays = "memberships 2"
+		}
+		c.wantUndo(seq, stays)
+		c.want(c.today(), firstLists)
+		if u := c.user(2); !u.Active || u.Name == "Lama" {
+			t.Errorf("she is %+v", u)
+		}
+	}
+}
+
+func TestNewPupilStaysIfHerGuardianWasCorrected(t *testing.T) {
+	c := newRunningSchool(t)
+	seq := c.inAct(anImport, newPupil("Baru"), guardianOf(8, "Ayah", "628111111111"))
+	corrected := guardianOf(8, "Ayah", "628222222222")
+	corrected.ID, corrected.Seq = 2, seq
+	c.done(corrected)
+	before := c.school()
+
+	c.wantUndo(seq, "person 8")
+	c.wantSchool(before)
+}
+
+func TestNewPupilStaysIfHerCheckInAwaitsAReview(t *testing.T) {
+	c := newGate(t)
+	seq := c.inAct(anImport, newPupil("Baru"), identify(4, attendance.Card, aCard))
+	if o := c.readCard(2, "scan", aCard); o.Reason != attendance.OtherGroup {
+		t.Fatalf("the scan gets %+v", o)
+	}
+	c.wantUndo(seq, "person 4")
+}

@@ -168,6 +168,38 @@ func TestUndoRevertsAllSavesOfARollCall(t *testing.T) {
 	}
 }
 
+func TestUndoOfARollCallKeepsTheTeachersProofOfWork(t *testing.T) {
+	c, day := newTrip(t)
+	roll := c.observedRoll(day, 2, attendance.Absent)
+	own := attendance.Observation{UserID: 1, Day: day, Session: 1, Saw: attendance.Present, At: c.now, SavedFor: 1}
+	roll.Observations.Added = slices.Insert(roll.Observations.Added, 0, own)
+
+	c.wantUndo(c.entered(roll), "")
+	for user, want := range map[uint64]int{1: 1, 2: 0} {
+		got := query(c, func(r *store.ReadTx) (attendance.Observations, error) {
+			return r.Observations(user, day.Only())
+		})
+		if len(got) != want {
+			t.Errorf("user %d has the observations %+v", user, got)
+		}
+	}
+}
+
+func TestUndoFollowsASaveThatATimeCorrectionMoved(t *testing.T) {
+	w := newWeek(t, 2)
+	w.setClock(w.zone.At(w.monday, 6*60+50))
+	w.entered(w.observedRoll(w.monday, 2, attendance.Present))
+	var moved uint64
+	w.misdateTuesday(func() { moved = w.entered(w.observedRoll(w.monday, 3, attendance.Absent)) }).carryOut()
+	w.wantRollFacts(w.monday+1, "0 0 1")
+
+	for range 2 {
+		w.wantUndo(moved, "")
+		w.wantRollFacts(w.monday, "0 0 1")
+		w.wantRollFacts(w.monday+1, "0 0 0")
+	}
+}
+
 func TestUndoneRollCallStaysUndone(t *testing.T) {
 	c, day := newTrip(t)
 	before := c.school()

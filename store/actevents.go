@@ -16,6 +16,10 @@ func (r *ReadTx) unnamedAct(seq uint64) (Act, error) {
 	if err != nil {
 		return Act{}, err
 	}
+	e, err = r.correctedSave(e)
+	if err != nil {
+		return Act{}, err
+	}
 	mark, isUndone, err := r.undoMarkOf(e.Seq)
 	if err != nil {
 		return Act{}, err
@@ -52,6 +56,17 @@ func (r *ReadTx) classify(e attendance.Event) (attendance.ActKind, []uint64, err
 		return 0, nil, fmt.Errorf("act of event %d: %w", e.Seq, ErrNotFound)
 	}
 	return attendance.EntryAct, []uint64{e.Seq}, nil
+}
+
+// correctedSave returns the version that a time correction has derived from the save in e, or else e. That version may
+// belong to the roll call of another day.
+func (r *ReadTx) correctedSave(e attendance.Event) (attendance.Event, error) {
+	f, _ := e.Detail.(attendance.Fact)
+	_, isSave := f.Content.(attendance.RollCall)
+	if by, isCorrected := r.ResolvedBy(e.Seq); isSave && isCorrected {
+		return r.Event(by)
+	}
+	return e, nil
 }
 
 // isEntry reports whether a decision is a note, a correction or a check-in that one user entered for another.

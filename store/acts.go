@@ -137,6 +137,9 @@ func (t *Tx) AddToAct(by attendance.Principal, name attendance.ActName, first ui
 		if err != nil {
 			return err
 		}
+		if _, isCheckIn := e.Detail.(attendance.Tap); isCheckIn && e.Key == "" {
+			continue // The command has only decided an earlier check-in again.
+		}
 		if isRevertible(e) || e.Type == attendance.GroupCreated {
 			row.rows = append(row.rows, e.DataSubject(), seq)
 		}

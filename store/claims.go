@@ -46,6 +46,21 @@ func (r *ReadTx) OpenSince(after uint64, oldest attendance.Day) iter.Seq[uint64]
 	}
 }
 
+// waitingCheckIns returns, by user, the check-ins after the event after that await a review. It omits claims and
+// unknown badges.
+func (r *ReadTx) waitingCheckIns(after uint64) (map[uint64][]attendance.Tap, error) {
+	waiting := make(map[uint64][]attendance.Tap)
+	for seq := range r.OpenSince(after, attendance.Forever) {
+		e, err := r.Event(seq)
+		if err != nil {
+			return nil, err
+		}
+		tap, _ := e.Detail.(attendance.Tap)
+		waiting[tap.UserID] = append(waiting[tap.UserID], tap)
+	}
+	return waiting, nil
+}
+
 // OpenClaim opens the review of a claim.
 func (t *Tx) OpenClaim(seq uint64, tap attendance.Tap) error {
 	return errors.Join(

@@ -208,6 +208,7 @@ func (t *Tx) dropEvent(e attendance.Event, checkIn attendance.Tap) error {
 		t.delete(bucketDatings, k),
 		t.delete(bucketSaves, k),
 		t.dropFromActs(e),
+		t.dropFromLockouts(e),
 		t.dropEnded(e),
 	}
 	for _, about := range []uint64{checkIn.Winner, checkIn.ReviewOf, checkIn.CopyOf} {

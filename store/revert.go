@@ -125,6 +125,8 @@ type planner struct {
 	demoted   map[uint64]bool   // administrators who will no longer be one
 	guardians map[uint64]int    // by pupil: how many guardians are restored
 	ended     map[string]bool   // by keyMember: memberships that will have no day left
+
+	waiting map[uint64][]attendance.Tap // see hasAttendance; nil until it is read
 }
 
 // planStep plans the reverts of at most limit people of a named act, or all reverts of any other act.
@@ -244,6 +246,9 @@ func (p *planner) factChanges(events []attendance.Event) (all []*factChange, _ e
 		f, isFact := e.Detail.(attendance.Fact)
 		if !isFact {
 			continue
+		}
+		if o, isMark := f.Content.(attendance.Observation); isMark && o.IsOwn() {
+			continue // The teacher was at work, and her later saves rely on this observation.
 		}
 		before, isKnown := replaced[e.Seq]
 		after := f

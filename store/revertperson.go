@@ -67,6 +67,9 @@ func (p *planner) planPerson(user uint64, seqs []uint64) ([]Revert, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := p.keepAttended(now, &plan); err != nil {
+		return nil, err
+	}
 	if err := p.keepValid(now, &plan); err != nil {
 		return nil, err
 	}
@@ -263,7 +266,7 @@ func (x *personPlan) accountReverts(first, now Person) (all []Revert) {
 }
 
 // planNewPerson plans the removal of a person whom the first of the changes created. others contains the reverts of her
-// facts. She stays, with her groups and guardians, if she has been changed since or has any attendance.
+// facts. She stays, with her groups and guardians, if she or they have changed since, or she has any attendance.
 func (p *planner) planNewPerson(now Person, changes []personChange, others []Revert) ([]Revert, error) {
 	if now.User.Removed {
 		return others, nil
@@ -272,7 +275,7 @@ func (p *planner) planNewPerson(now Person, changes []personChange, others []Rev
 	if err != nil {
 		return nil, err
 	}
-	hasAttendance, errAttendance := p.hasAttendance(now.User)
+	hasAttendance, errAttendance := p.hasAttendance(now.User.ID, attendance.DaySet{attendance.Always()})
 	isLast, err := p.losesLastAdmin(now.User, attendance.User{ID: now.User.ID}, p.demoted)
 	if err := cmp.Or(errAttendance, err); err != nil {
 		return nil, err
@@ -281,7 +284,8 @@ func (p *planner) planNewPerson(now Person, changes []personChange, others []Rev
 	x := Revert{Kind: PersonRevert, UserID: now.User.ID, After: Value{User: now.User, Memberships: now.Memberships}}
 	hasDays := func(m Membership) bool { return len(m.Days) > 0 }
 	isChanged := !isSameAccount(plan.User, changes[0].after.User) || slices.ContainsFunc(plan.Memberships, hasDays)
-	x.Stays = hasAttendance || isLast || isChanged
+	hasChangedFacts := slices.ContainsFunc(others, func(other Revert) bool { return other.Stays })
+	x.Stays = hasAttendance || isLast || isChanged || hasChangedFacts
 	if x.Stays {
 		return []Revert{x}, nil
 	}
@@ -301,25 +305,6 @@ func isSameAccount(a, b attendance.User) bool {
 	a.PrintedCard, a.Active = b.PrintedCard, b.Active
 	a.SessionEpoch, a.UpdatedAt = b.SessionEpoch, b.UpdatedAt
 	return isSameStatus && a == b
-}
-
-// hasAttendance reports whether a user has checked in, was marked present, or has a note or a correction. An absent
-// mark does not count, because teachers also miss a pupil who does not exist.
-func (p *planner) hasAttendance(u attendance.User) (bool, error) {
-	for day := attendance.UTCDay(u.CreatedAt) - attendance.NoteDaysBack; day <= attendance.UTCDay(p.meta.Clock); day++ {
-		if len(p.userDay(day, u.ID, nil)) > 0 {
-			return true, nil
-		}
-	}
-	claims, errClaims := p.Claims(u.ID, 0, attendance.MaxMillis)
-	entered, errEntered := p.FactsAbout(u.ID, attendance.Always())
-	observed, err := p.Observations(u.ID, attendance.Always())
-	if err := cmp.Or(errClaims, errEntered, err); err != nil {
-		return false, err
-	}
-	isSeen := func(o attendance.Observed) bool { return o.Saw != attendance.Absent }
-	return len(claims) > 0 || slices.ContainsFunc(entered, attendance.Fact.IsAboutLetters) ||
-		slices.ContainsFunc(observed, isSeen), nil
 }
 
 // RestoreDays stores the rows that go with the revert of an account or of memberships: the inactive days, the list

@@ -187,6 +187,8 @@ var rowChecks = []struct {
 		return err == nil && ok && c.act == seqOf(k)
 	}},
 	{bucketEnded, isSoundEnded},
+	{bucketTurnedAway, func(r *ReadTx, k, _ []byte) bool { return r.value(bucketEvents, k[idLen+dayLen:]) != nil }},
+	{bucketLockouts, decodes(decodeLockout)},
 	{bucketReplaced, isSoundReplaced},
 	{bucketUndone, decodes(decodeUndoMark)},
 	{bucketPhotos, isSoundPhotoPart},

@@ -92,6 +92,8 @@ var (
 	bucketReplaced    = []byte("replaced")
 	bucketUndone      = []byte("undone")
 	bucketEnded       = []byte("ended")
+	bucketTurnedAway  = []byte("turned_away")
+	bucketLockouts    = []byte("lockouts")
 
 	bucketPhotos     = []byte("photos")
 	bucketPhotoNotes = []byte("photo_notes")
@@ -113,6 +115,7 @@ var (
 		bucketShifts, bucketWithdrawn, bucketStretches, bucketDatings, bucketSaves,
 		bucketPhotos, bucketPhotoNotes, bucketPhotoDays, bucketEquipped,
 		bucketActs, bucketActNames, bucketActCommands, bucketActRows, bucketReplaced, bucketUndone, bucketEnded,
+		bucketTurnedAway, bucketLockouts,
 	}
 )
 

@@ -192,6 +192,10 @@ func (t *Turnouts) IsUnknown(user uint64, a attendance.Absence) (bool, error) {
 	if err != nil || isUnable {
 		return isUnable, err
 	}
+	wasLockedOut, err := t.tx.wasLockedOut(user, a)
+	if err != nil || wasLockedOut {
+		return wasLockedOut, err
+	}
 	return t.IsWaitingFor(user, a.Session)
 }
 
@@ -249,14 +253,9 @@ func (t *Turnouts) workedInAnyClass(day attendance.Day) (bool, error) {
 // from offline phones), which are part of the user's [attendance.JudgeInput].
 func (t *Turnouts) IsWaitingFor(user uint64, s attendance.DatedSession) (bool, error) {
 	if t.waiting == nil {
-		waiting := make(map[uint64][]attendance.Tap)
-		for seq := range t.tx.OpenSince(0, attendance.Forever) { // This omits claims and unknown cards.
-			e, err := t.tx.Event(seq)
-			if err != nil {
-				return false, err
-			}
-			tap, _ := e.Detail.(attendance.Tap)
-			waiting[tap.UserID] = append(waiting[tap.UserID], tap)
+		waiting, err := t.tx.waitingCheckIns(0)
+		if err != nil {
+			return false, err
 		}
 		t.waiting = waiting
 	}

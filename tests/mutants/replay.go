@@ -103,6 +103,7 @@ var replayMutants = []mutant{
 	fold("sign-out-summary", "fsm/session.go", "a.level < attendance.SignOutLevel"),
 	fold("sign-out-summary-id", "fsm/session.go", "a.level >= attendance.SignOutLevel"),
 	fold("replaced-fact", "fsm/fact.go", "a.level >= attendance.UndoLevel"),
+	fold("turned-away", checkin, "a.level >= attendance.UndoLevel"),
 	fold("reversal", checkin, "a.level < attendance.ReversalLevel"),
 	fold("exit", "store/exits.go", "level < attendance.ExitLevel"),
 }

@@ -41,7 +41,7 @@ var undoMutants = []mutant{
 	},
 	{
 		name: "undo-removes-attendee", breaks: "undoing an import removes a pupil who has checked in",
-		edits: []edit{{undoPerson, "len(p.userDay(day, u.ID, nil)) > 0", "len(p.userDay(day, 0, nil)) > 0"}},
+		edits: []edit{{"store/revertattended.go", "p.userDay(day, user, nil)", "p.userDay(day, 0, nil)"}},
 		pkgs:  fsmTests, run: "^TestUndoOfAnImportKeepsWhatHasChangedSince$",
 	},
 	{

@@ -1,0 +1,101 @@
+package store
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// An undo or a backdated return gives a user back days on which her account was inactive. This file keeps what those
+// days need: the check-ins that the inactive account turned away, and the lockouts, the times for which it was inactive
+// on such days. Each row is deleted with its event. A seq is an event's sequence number.
+
+// turned_away: user(8) day(4) seq(8)
+func keyTurnedAway(user uint64, day attendance.Day, seq uint64) []byte {
+	return append(appendDay(keySeq(user), day), keySeq(seq)...)
+}
+
+// AddTurnedAway indexes a check-in that was rejected, or awaits a review, because its user was inactive.
+func (t *Tx) AddTurnedAway(seq uint64, tap attendance.Tap) error {
+	return t.put(bucketTurnedAway, keyTurnedAway(tap.UserID, tap.Day, seq), []byte{})
+}
+
+// TurnedAway returns the seqs of at most limit such check-ins on the days, unless a later event has decided them.
+func (r *ReadTx) TurnedAway(user uint64, days attendance.DaySet, limit int) (seqs []uint64) {
+	for _, p := range days {
+		for k := range r.rows(bucketTurnedAway, keyTurnedAway(user, p.Since, 0), idLen) {
+			if dayOf(k[idLen:]) >= p.Until || len(seqs) == limit {
+				break
+			}
+			seq := seqOf(k[idLen+dayLen:])
+			if _, isDecided := r.ResolvedBy(seq); !isDecided {
+				seqs = append(seqs, seq)
+			}
+		}
+	}
+	return seqs
+}
+
+// AddLockout stores a lockout of a user. The next event must be the change of her account.
+func (t *Tx) AddLockout(user uint64, s attendance.Span) error {
+	return t.put(bucketLockouts, keyPair(user, t.meta.Seq+1), attendance.EncodeRow(&s.From, &s.Until))
+}
+
+func decodeLockout(v []byte) (s attendance.Span, _ error) {
+	err := attendance.DecodeRow(v, &s.From, &s.Until)
+	return s, err
+}
+
+// dropFromLockouts deletes the rows of an expired event.
+func (t *Tx) dropFromLockouts(e attendance.Event) error {
+	switch d := e.Detail.(type) {
+	case attendance.Tap:
+		return t.delete(bucketTurnedAway, keyTurnedAway(d.UserID, d.Day, e.Seq))
+	case attendance.UserChange:
+		return t.delete(bucketLockouts, keyPair(d.User.ID, e.Seq))
+	}
+	return nil
+}
+
+// wasLockedOut reports whether a lockout may have kept a user's arrival from being recorded: she was missing from the
+// list of a roll call, or checks in by herself and could not sign in. A card scan needs neither, and counts later.
+func (r *ReadTx) wasLockedOut(user uint64, a attendance.Absence) (bool, error) {
+	for _, v := range r.rows(bucketLockouts, keySeq(user), idLen) {
+		lockout, err := decodeLockout(v)
+		if err != nil {
+			return false, fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketLockouts, err)
+		}
+		if !lockout.Overlaps(a.Session.OnTime(r.params.Zone)) {
+			continue
+		}
+
+		for _, group := range a.Groups {
+			if _, err := r.RollCall(group, a.Session.Day, a.Session.Number); !errors.Is(err, ErrNotFound) {
+				return err == nil, err
+			}
+		}
+		return r.checksInByHerself(user, attendance.UTCDay(lockout.From))
+	}
+	return false, nil
+}
+
+// habitDays is how far checksInByHerself looks back. It is longer than a school holiday.
+const habitDays = 60
+
+// checksInByHerself reports whether a user sent one of the records of her last day at school, up to a UTC day.
+func (r *ReadTx) checksInByHerself(user uint64, last attendance.Day) (bool, error) {
+	var rows []timeRow
+	for day := last; len(rows) == 0 && day > last-habitDays; day-- {
+		rows = r.userDay(day, user, nil)
+	}
+
+	self := attendance.Principal{Kind: attendance.UserPrincipal, ID: user}
+	for _, row := range rows {
+		e, err := r.Event(row.seq)
+		if err != nil || e.Evidence().By == self {
+			return err == nil, err
+		}
+	}
+	return false, nil
+}
