@@ -126,11 +126,13 @@ func (s *Sender) caseOf(v *view, p plan, n store.Notice) (c Case, err error) {
 			return c, err
 		}
 		c.Request, _ = f.Content.(attendance.Note)
-	case !isPassage(n): // The message reports an attendance code, in a text that the school may have written.
-		c.Mark, c.Now = p.reported(n.Session), v.now
+	case !isPassage(n) || retractsPassage(n.NoticeKey):
+		// The message reports an attendance code, in a text that the school may have written.
+		session := p.sessionOf(n)
+		c.Mark, c.Now = p.reported(session), v.now
 		// The text names the session only on a day with several.
-		if len(p.hours) > 1 || n.Session > 1 {
-			c.Session = n.Session
+		if len(p.hours) > 1 || session > 1 {
+			c.Session = session
 		}
 		if c.Absences, err = v.absences(n.UserID, n.Day); err != nil {
 			return c, err

@@ -78,7 +78,7 @@
 //   - No absence is reported while the pupil could still be on time. If stored hours start at their cut-off of 08:00,
 //     with a tolerance of 10 minutes, the absence is due at 08:11.
 //   - An unknown absence creates no notice; a teacher is asked for a roll call instead. If an A becomes unknown, its
-//     message is retracted only until the session closes.
+//     message is retracted only until the session closes, unless staff have taken back the entry that caused it.
 //   - A message is retracted only if it may have been delivered. The retraction waits 15 seconds, and then takes
 //     priority. It waits longer only at night, or if the clock may have stopped.
 //   - A restore alone causes no retraction. A retraction that the old server may already have sent is held until a
@@ -87,6 +87,7 @@
 //     because the pupil may know the link. If the confirmation to the father fails at 07:30, he still gets the
 //     absence message at 08:00.
 //   - A remote check-in never triggers an arrival or departure message; see [attendance.Remoteness].
+//   - A passage is retracted if its arrival or departure is taken back before the session closes.
 //   - Passages yield to all other notices that are ready. The configured pause after a passage delays only the next
 //     passage.
 //   - An upgrade alone causes neither a message nor a retraction.

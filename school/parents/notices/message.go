@@ -47,6 +47,8 @@ func kindOf(key attendance.NoticeKey) gateway.Kind {
 		return gateway.Confirmation
 	case key.Topic == attendance.StayedTopic: // The pupil was not sent home after all.
 		return gateway.Retraction
+	case retractsPassage(key):
+		return gateway.Retraction
 	case key.IsBulletin(): // The other topics have the names of their kinds.
 		return gateway.Kind(key.Topic.String())
 	case key.Retracts:

@@ -29,6 +29,12 @@ func isPassage(n store.Notice) bool {
 	return n.Topic == attendance.ArrivalTopic || n.Topic == attendance.DepartureTopic
 }
 
+// retractsPassage reports whether a key is that of the retraction of a passage. It has the topic of that passage, the
+// next number, and no session.
+func retractsPassage(key attendance.NoticeKey) bool {
+	return key.Session == 0 && (key.Topic == attendance.ArrivalTopic || key.Topic == attendance.DepartureTopic)
+}
+
 // passages returns the bulletins about the latest arrival or departure of a pupil. An earlier one that was not sent is
 // dropped, so no message is outdated when it is sent.
 func (v *view) passages(p plan) (all []store.Notice, err error) {
@@ -68,22 +74,57 @@ func (p plan) passage(phone attendance.PhoneNumber) store.Notice {
 		}
 	}
 
-	key := attendance.NoticeKey{Session: p.lastAttended(), Phone: phone, Number: last.Number + 1}
-	if key.Session == 0 || key.Number > maxPassages {
-		return store.Notice{}
+	n := p.newBulletin(attendance.NoticeKey{Session: p.lastAttended(), Phone: phone, Number: last.Number + 1})
+	switch {
+	case p.isMisreported(last):
+		n.Topic, n.Session = last.Topic, 0
+		n.Due, n.Expires = last.Due, p.closes(last.Session)
+	case n.Session != 0 && n.Number <= maxPassages:
+		n.Topic, n.Due = p.unreportedPassage(n.NoticeKey, last)
+		n.Expires = n.Due + passageLife
 	}
-	topic, at := p.unreportedPassage(key, last)
-	if topic == 0 || p.now >= at+passageLife {
+	if n.Topic == 0 || p.now >= n.Expires {
 		return store.Notice{}
 	}
 
-	key.Topic = topic
-	n := p.newBulletin(key)
 	if i := slices.IndexFunc(p.bulletins, func(x store.Notice) bool { return x.NoticeKey == n.NoticeKey }); i >= 0 {
-		n = p.bulletins[i] // The gateway was unavailable.
+		stored := p.bulletins[i] // The gateway was unavailable.
+		stored.Due, stored.Expires = n.Due, n.Expires
+		return stored
 	}
-	n.Due, n.Expires = at, at+passageLife
 	return n
+}
+
+// isMisreported reports whether a passage needs a retraction, because its arrival or departure was taken back. For
+// example, the front desk enters the arrival of the wrong pupil at 07:20, and undoes that at 07:25. After the cut-off,
+// the message about the absence corrects such an arrival instead.
+func (p plan) isMisreported(passage store.Notice) bool {
+	if passage.Session == 0 || !p.has(passage.Session) || !passage.MayHaveArrived() {
+		return false
+	}
+	m := p.mark(passage.Session)
+	if passage.Topic == attendance.ArrivalTopic {
+		absent := attendance.NoticeKey{
+			UserID: p.user.ID, Day: p.day, Session: passage.Session, About: attendance.Absent, Phone: passage.Phone,
+		}
+		return m.ArrivedAt == 0 && !p.callsFor(absent)
+	}
+	// A pupil who has returned has no departure either, but has a check-in from that time on.
+	isSince := func(r attendance.Sighting) bool { return r.At >= passage.Due }
+	return m.LeftAt == 0 && !slices.ContainsFunc(p.facts.Records, isSince)
+}
+
+// sessionOf returns the session that a notice is about. For the retraction of a passage, it is that of the passage.
+func (p plan) sessionOf(n store.Notice) uint8 {
+	if !retractsPassage(n.NoticeKey) {
+		return n.Session
+	}
+	for _, x := range p.bulletinsTo(n.Phone) {
+		if x.Topic == n.Topic && x.Day == n.Day && x.Number == n.Number-1 {
+			return x.Session
+		}
+	}
+	return 1
 }
 
 // lastAttended returns the last session for which the pupil has arrived; 0 for none. A session with the code Absent
@@ -115,7 +156,7 @@ func (p plan) unreportedPassage(key attendance.NoticeKey, last store.Notice) (at
 	}
 
 	hasLeft := m.LeftAt >= max(came, p.at(h.Start))+minStay
-	isToldGone := last.Topic == attendance.DepartureTopic
+	isToldGone := last.Topic == attendance.DepartureTopic && !retractsPassage(last.NoticeKey)
 	switch {
 	case hasLeft && isToldGone && last.Due > came: // This departure was reported already.
 		return 0, 0

@@ -259,6 +259,9 @@ type plan struct {
 	joined   attendance.Millis // when the pupil last entered a group, if that is recent and known
 	recent   []recentChange    // the events of about the last hour that may have changed the codes
 
+	returned    attendance.Millis // when an undo last restored the pupil's account, if that is recent
+	isTakenBack bool              // staff have recently deleted one of their entries about the day
+
 	bulletins []store.Notice // the pupil's other messages, such as confirmations of leave, on all days
 	confirmed uint64         // as in view
 	baseline  baseline
@@ -343,7 +346,7 @@ func (p plan) needsRetraction(key attendance.NoticeKey) bool {
 	if p.code(key.Session) == key.About { // The message is still right.
 		return false
 	}
-	if p.isUnknown(key.Session) && p.now > p.closes(key.Session) { // It is too late for "we do not know" to help.
+	if p.isUnknown(key.Session) && p.isTooLateForUnknown(key) {
 		return false
 	}
 	if p.isUnknownAfterRestore(key.Session) { // Lost data is not new information about the pupil.
@@ -355,6 +358,16 @@ func (p plan) needsRetraction(key attendance.NoticeKey) bool {
 		return false
 	}
 	return original.MayHaveArrived() && !p.stands(original)
+}
+
+// isTooLateForUnknown reports whether the retraction "we do not know" no longer helps. That is so once the session has
+// closed, unless the message rested on an entry that staff have taken back: a wrong roll call that is undone at 20:00
+// gets its retraction.
+func (p plan) isTooLateForUnknown(key attendance.NoticeKey) bool {
+	closes, stored := p.closes(key.Session), p.find(key)
+	// The stored retraction outlasts isTakenBack, as when it waits for the morning.
+	wasTakenBack := stored.State.IsOpen() && stored.Code == attendance.NotYet && stored.Due > closes
+	return p.now > closes && !p.isTakenBack && !wasTakenBack
 }
 
 // closes returns the time after which a session accepts no more check-outs, such as 18:00 for a session that ends at
@@ -507,6 +520,13 @@ func (p plan) opened(n store.Notice) store.Notice {
 		return n
 	}
 	n.Due = min(max(p.due(n.NoticeKey), p.lastChange(n.Session)), p.now)
-	n.Overdue = p.now-n.Due > overdueAfter || p.joined > p.due(n.NoticeKey)
+	n.Overdue = p.now-n.Due > overdueAfter || p.joined > p.due(n.NoticeKey) || p.wasLockedOut(n.Session)
 	return n
+}
+
+// wasLockedOut reports whether the gate may have refused the pupil's card in a session, because a wrong departure or a
+// wrong card number was undone only after the session had opened.
+func (p plan) wasLockedOut(session uint8) bool {
+	h := p.hours[session-1]
+	return p.returned > p.at(h.Start+h.Opens)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/gates"
 	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/undo"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -48,7 +49,9 @@ type watcher struct {
 
 	recent   recentChanges                // check-ins, notes, corrections, observations and roll calls
 	joined   map[uint64]attendance.Millis // when each pupil last entered a group
+	returned map[uint64]attendance.Millis // when an undo last restored each account
 	stated   map[pupilDay]bool            // a teacher may have confirmed an absence
+	deleted  map[pupilDay]bool            // staff have deleted a mark or a correction
 	unknown  map[pupilDay]bool            // the last plan had an unknown attendance code
 	restored attendance.Millis            // time of the last restore, its confirmation or a recovery, if recent
 	notedAt  attendance.Millis            // time of the audit event that has set restored
@@ -89,7 +92,8 @@ func (w *watcher) rewind(v *view) (seq uint64, err error) {
 	*w = watcher{
 		dirty: make(map[uint64]bool), counts: make(map[classSession]classCounts),
 		recent: make(recentChanges), joined: make(map[uint64]attendance.Millis),
-		stated: make(map[pupilDay]bool), unknown: make(map[pupilDay]bool),
+		stated: make(map[pupilDay]bool), deleted: make(map[pupilDay]bool), unknown: make(map[pupilDay]bool),
+		returned:  make(map[uint64]attendance.Millis),
 		bulletins: make(map[pupilDay][]store.Notice), keyDays: make(map[uint64]attendance.Day),
 	}
 	return seq, nil
@@ -131,6 +135,8 @@ func (w *watcher) apply(v *view, e attendance.Event) error {
 		w.noteFact(v, e, effect, users)
 	case attendance.AuditNote:
 		w.noteAudit(v, e.At, d)
+	case attendance.UndoStep:
+		return w.noteReturns(v, e)
 	}
 	return nil
 }
@@ -194,7 +200,7 @@ func (w *watcher) noteFact(v *view, e attendance.Event, effect attendance.Effect
 		}
 		w.recent.addDays(e.At, f.Subject(), zone, days)
 		if f.Kind() != attendance.NoteFact {
-			w.stated[pupilDay{f.Days().Since, f.Subject()}] = true
+			w.noteStatement(e, pupilDay{f.Days().Since, f.Subject()})
 		}
 	case attendance.Outage: // Deleting it makes absences due.
 		for _, id := range users {
@@ -206,9 +212,31 @@ func (w *watcher) noteFact(v *view, e attendance.Event, effect attendance.Effect
 		}
 		for _, id := range c.Missing {
 			w.recent.addDays(e.At, id, zone, c.Days())
-			w.stated[pupilDay{c.Day, id}] = true
+			w.noteStatement(e, pupilDay{c.Day, id})
 		}
 	}
+}
+
+// noteStatement records that an event has stored or deleted what staff state about a pupil's day.
+func (w *watcher) noteStatement(e attendance.Event, d pupilDay) {
+	w.stated[d] = true
+	if e.Type == attendance.FactDeleted {
+		w.deleted[d] = true
+	}
+}
+
+// noteReturns records the accounts that a step of an undo has restored. Their events precede its decision.
+func (w *watcher) noteReturns(v *view, decision attendance.Event) error {
+	for seq := decision.Seq - 1; seq >= v.Meta().FirstSeq; seq-- {
+		e, err := v.Event(seq)
+		if err != nil || !undo.IsPartOf(decision, e) {
+			return err
+		}
+		if d, isAccount := e.Detail.(attendance.UserChange); isAccount {
+			w.returned[d.User.ID] = e.At
+		}
+	}
+	return nil
 }
 
 // noteAudit records a restore, and a change of the settings.
@@ -299,6 +327,7 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 			return nil, err
 		}
 		p.joined, p.recent = w.joined[d.pupil], w.recent[d.pupil]
+		p.returned, p.isTakenBack = w.returned[d.pupil], w.deleted[d]
 		changed = append(changed, p.changes()...)
 		delete(w.unknown, d)
 		if slices.Contains(p.Letters().Codes(), attendance.Unknown) {
@@ -323,11 +352,14 @@ func (w *watcher) beginFullScan(v *view) {
 	w.next = v.Params().Zone.Start(v.today + 1)
 	clear(w.counts)
 	w.recent.forget(v.now - overdueAfter)
-	maps.DeleteFunc(w.joined, func(_ uint64, at attendance.Millis) bool { return v.now-at > lookBack })
+	isPast := func(_ uint64, at attendance.Millis) bool { return v.now-at > lookBack }
+	maps.DeleteFunc(w.joined, isPast)
+	maps.DeleteFunc(w.returned, isPast)
 	// A session that is still running began two days ago at the earliest; see lookBack.
 	isOld := func(d pupilDay, _ bool) bool { return d.day < v.today-2 }
 	maps.DeleteFunc(w.stated, isOld)
 	maps.DeleteFunc(w.unknown, isOld)
+	maps.DeleteFunc(w.deleted, func(d pupilDay, _ bool) bool { return d.day < window(v.today).Since })
 	maps.DeleteFunc(w.keyDays, func(_ uint64, day attendance.Day) bool { return day < v.today })
 }
 
