@@ -55,6 +55,22 @@ func (r *ReadTx) ActOf(seq uint64) (Act, error) {
 	return act, nil
 }
 
+// NamedCommand is one command of a named act.
+type NamedCommand struct {
+	Act   uint64 // id of the act; 0 for none
+	First uint64 // seq of the command's first event
+}
+
+// NamedCommandOf returns the command that has stored the event seq, or zero if that command has no act's name. Unlike
+// [ReadTx.ActOf], it reads no events.
+func (r *ReadTx) NamedCommandOf(seq uint64) (NamedCommand, error) {
+	c, isNamed, err := r.actCommandAt(seq)
+	if err != nil || !isNamed {
+		return NamedCommand{}, err
+	}
+	return NamedCommand{c.act, c.first}, nil
+}
+
 // newAct returns the act whose first decision is the event id.
 func (r *ReadTx) newAct(id uint64, kind attendance.ActKind) (Act, error) {
 	e, err := r.Event(id)

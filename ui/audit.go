@@ -59,6 +59,9 @@ type Act struct {
 	// IsOpen reports whether the row is unfolded, because the URL asks for one of its events.
 	IsOpen bool
 
+	Undo     Undo
+	IsUndone bool
+
 	Node string
 	Via  string // name of the API token that acted for the actor; "" for none
 	// User and Group are the ids of the person and the group that the action concerns, or 0.

@@ -67,6 +67,7 @@ var sections = map[string]string{
 	"DayMessage": "messages#share-the-day",
 	"NewBatch":   "desks#group-leave",
 	"Batch":      "desks#group-leave",
+	"UndoPage":   "desks#undo",
 	"NotePhoto":  "desks#the-photo-of-a-letter",
 	"PermitSlip": "front-desk#leaving-during-the-day",
 

@@ -3116,6 +3116,77 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/RollCall'}}
         default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteRollCallsId
+      tags: [Days]
+      summary: Undo a roll call
+      description: >-
+        Undoes all saves of the roll call, like POST /events/{seq}/undo. In a closed month, use that route, which takes
+        the reason.
+      x-access: {teacher: group, admin: all}
+      x-problems: [month_closed, own_case]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: Undone.}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/events/{seq}/undo':
+    get:
+      operationId: getEventsSeqUndo
+      tags: [Days]
+      summary: Preview an undo
+      description: >-
+        Returns what undoing the act of an event would change now. The caller needs the permission to make each of those
+        changes. The response is 404 if the event belongs to nothing that can be undone.
+      x-access: {teacher: group, admin: all}
+      x-problems: [month_closed, own_case]
+      parameters:
+        - {$ref: '#/components/parameters/ActSeq'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The plan.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Undo'}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: postEventsSeqUndo
+      tags: [Days]
+      summary: Undo an act
+      description: >-
+        Reverts the changes of the preview with new events. Repeating the request is harmless, and finishes an undo that
+        was interrupted. In a closed month, it needs an administrator and a reason, and stores a new revision.
+      x-access: {teacher: group, admin: all}
+      x-problems: [month_closed, own_case, partly_done]
+      parameters:
+        - {$ref: '#/components/parameters/ActSeq'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                reason: {type: string, description: 'Reason, at most 300 bytes; required for a closed month.'}
+            example: {reason: the list was that of Tuesday}
+      responses:
+        '200':
+          description: The plan that was carried out. It has no changes if the act was undone before.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Undo'}}
+        '202':
+          description: >-
+            The act concerns more than 1,000 people, so a job was started. When it has ended, the preview shows whether
+            the act is undone.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Job'}}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/lessons:
     get:
       operationId: getLessons
@@ -5248,6 +5319,12 @@ components:
     To: {name: to, in: query, description: Last day., schema: {type: string, format: date}}
     UserID: {name: user_id, in: query, description: Only this person., schema: {type: integer, minimum: 1}}
     FactID: {name: id, in: path, required: true, description: Id of the resource., schema: {type: integer, minimum: 1}}
+    ActSeq:
+      name: seq
+      in: path
+      required: true
+      description: Sequence number of any event of the act, such as the seq of a fact or the id of a record.
+      schema: {type: integer, minimum: 1}
     Spreadsheet:
       name: spreadsheet
       in: query
@@ -6042,6 +6119,48 @@ components:
         by_guardian:
           type: boolean
           description: True if a guardian requested the leave through the guardians' link; otherwise omitted.
+    Undo:
+      type: object
+      description: An act, which is what one request or job did, and the changes that undoing it makes.
+      required: [act, kind, principal, at, undone, changes, closed_months]
+      properties:
+        act: {type: integer, description: 'Id of the act, as in the event act.undone.', examples: [10482]}
+        kind:
+          type: string
+          enum: [roll_call, entry, group_leave, departure, import, removal]
+          description: Kind of act. An entry is a note, a correction or a check-in that staff entered for one person.
+        principal: {type: string, description: User who made the act., examples: [user:7]}
+        at: {$ref: '#/components/schemas/Time', description: Time of the act's first event.}
+        undone: {type: boolean, description: Whether the act is undone.}
+        changes:
+          type: array
+          description: What is reverted, and what stays.
+          items:
+            type: object
+            required: [what, stays]
+            properties:
+              what:
+                type: string
+                enum: [departure, class, membership, account, person, group, roll_call, mark, check_in, note,
+                  correction, duty, guardian, earlier_totals]
+                description: >-
+                  What is reverted. With person and group, the undo removes one that the act created. With class, a
+                  pupil returns to a class. A mark is an observation.
+              user_id: {type: integer, description: 'Person concerned, if the caller may see her.', examples: [7]}
+              group_id:
+                type: integer
+                description: Group of the roll call, group that is deleted, or group to which the person returns.
+                examples: [1]
+              stays: {type: boolean, description: 'Whether it has changed since the act, so that the undo leaves it.'}
+        closed_months:
+          type: array
+          description: Closed months that get a new revision. If there are any, the undo needs a reason.
+          items:
+            type: object
+            required: [month, group_id]
+            properties:
+              month: {type: string, description: The month., examples: ['2027-01']}
+              group_id: {type: integer, description: Group whose report changes., examples: [1]}
     NoteBatch:
       type: object
       required: [id, notes]

@@ -133,6 +133,7 @@ func uiAct(row acts.Row, zone siteZone) (ui.Act, error) {
 		Deed: uiDeed(row.Line, e.Seq), At: zone.local(row.At), Node: e.Node, Via: e.Via.Name,
 		Actor: ui.AvatarOf(row.Name), Warning: row.Warning, FromHome: row.FromHome, IsOpen: row.IsOpen,
 		MoreParts: row.MoreParts, NextPart: row.NextPart, User: row.User, Group: row.Group,
+		Undo: ui.Undo{Seq: row.Undo, Label: "note.undo"}, IsUndone: row.IsUndone,
 	}
 	if row.Name == "" {
 		act.Tile.Icon = actorIcons[row.Actor.Kind]

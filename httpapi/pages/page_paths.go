@@ -20,6 +20,7 @@ const (
 	adminPath    = "/admin"
 	dataPath     = "/admin/data"
 	settingsPath = "/admin/settings"
+	undoPath     = "/undo/{id}" // the id is the sequence number of an event
 )
 
 // These are the paths of the pages for the school day.

@@ -45,6 +45,7 @@ func (s *Site) Routes() []auth.Route {
 		s.onlineRoutes(),
 		s.reviewRoutes(),
 		s.doubtRoutes(),
+		s.undoRoutes(),
 
 		// These are the reports.
 		s.recapRoutes(),

@@ -268,6 +268,7 @@ func (a *API) Routes() []auth.Route {
 	table = append(table, a.photoRoutes()...)
 	table = append(table, a.lessonRoutes()...)
 	table = append(table, batchRoutes()...)
+	table = append(table, a.undoRoutes()...)
 	table = append(table, a.linkRoutes()...)
 	table = append(table, a.riskRoutes()...)
 	scrape := get("/metrics", access.Admins, a.getMetrics).AboutMachine()

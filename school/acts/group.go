@@ -1,6 +1,7 @@
 package acts
 
 import (
+	"cmp"
 	"fmt"
 	"iter"
 	"slices"
@@ -8,13 +9,14 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/undo"
 	"github.com/hadir-school/hadir/store"
 )
 
 // This file groups events into acts. An act is the work of one request or job, and is one row of the activity log. One
 // request can produce many events: an import of 300 pupils has at least 300 commands, with other people's check-ins
-// between them. The events name no request, so the grouping relies on the sender, the idempotency key, and the distance
-// between events.
+// between them. Commands that can be undone together carry the name of their act. For all others, the grouping relies
+// on the sender, the idempotency key, and the distance between events.
 //
 // Events are read newest first. An event's seq is its sequence number, and a command's decision event is its last one.
 // An act grows backwards in time, and its oldest command is the one added last.
@@ -27,12 +29,15 @@ const (
 	requestPause attendance.Millis = 10_000 // The forms of a page share a key, so a later command is another act.
 	// longPause applies to background work and to the steps of a large change.
 	longPause = 15 * attendance.MinuteMillis
+	// anyPause applies to commands that name their act.
+	anyPause = attendance.MaxMillis
 )
 
 // command is a decision event with the earlier events that the same command produced.
 type command struct {
 	attendance.Event
 	parts []attendance.Event // newest first
+	named store.NamedCommand // zero unless the command carries the name of its act
 }
 
 // act contains the commands of one request, job or batch of messages.
@@ -91,8 +96,17 @@ type series struct {
 	pause attendance.Millis
 }
 
-// seriesOf returns the series of a decision event, or zero if its command always forms an act of its own.
-func seriesOf(e attendance.Event) series {
+// seriesOf returns the series of a command, or zero if the command always forms an act of its own.
+func seriesOf(c command) series {
+	// A named act and the steps of an undo may continue on another node, and at any later time.
+	e := c.Event
+	if c.named.Act != 0 {
+		return series{name: fmt.Sprint("act ", c.named.Act), pause: anyPause}
+	}
+	if step, isUndo := e.Detail.(attendance.UndoStep); isUndo {
+		return series{sender{principal: e.Principal}, fmt.Sprint("undo ", step.Act), anyPause}
+	}
+
 	// The messages to guardians about one session form one act. So do the steps that correct the times of a wrong
 	// clock, and the old check-ins that a person accepts from an attendance machine's log.
 	if n, ok := contentOf(e).(attendance.Notice); ok && e.Principal.Kind == attendance.SystemPrincipal {
@@ -178,6 +192,13 @@ func familyOf(e attendance.Event, part string) string {
 
 // causes reports whether e is one more part of the command. e must directly precede the command's known events.
 func (c *command) causes(e attendance.Event) bool {
+	if c.named.Act != 0 {
+		return e.Seq >= c.named.First
+	}
+	if c.Type == attendance.ActUndone {
+		return undo.IsPartOf(c.Event, e)
+	}
+
 	// A part has no key of its own, and comes from the same Raft entry as its decision.
 	if e.Key != "" || e.Index != c.Index {
 		return false
@@ -247,27 +268,28 @@ type grouper struct {
 }
 
 // add adds the next older event: as a part of the last command, as a command of an existing act, or as a new act.
-func (g *grouper) add(e attendance.Event) {
+func (g *grouper) add(e attendance.Event, named store.NamedCommand) {
 	if g.current != nil && g.current.oldest().causes(e) {
 		c := g.current.oldest()
 		c.parts = append(c.parts, e)
 		return
 	}
 
-	s := seriesOf(e)
+	c := command{Event: e, named: named}
+	s := seriesOf(c)
 	g.current = g.find(e, s)
 	if g.current == nil {
 		g.current = &act{series: s}
 		g.waiting = append(g.waiting, g.current)
 	}
-	g.current.commands = append(g.current.commands, command{Event: e})
+	g.current.commands = append(g.current.commands, c)
 
 	if s == (series{}) || startsShift(e) { // The act begins here.
 		g.current.series = series{}
 		return
 	}
 	g.open[s] = g.current
-	if s.name == importKey || access.StepsOf(e.Key) != "" {
+	if s.pause != anyPause && (s.name == importKey || access.StepsOf(e.Key) != "") {
 		g.stepped[s.sender] = g.current
 	}
 }
@@ -281,7 +303,7 @@ func (g *grouper) find(e attendance.Event, s series) *act {
 	// The event continues no act of its own series. It may still belong to the sender's last act: as the audit note
 	// that announces it, or as part of an import, whose commands have two kinds of key.
 	a := g.stepped[senderOf(e)]
-	if !a.follows(e, requestPause) {
+	if s.pause == anyPause || !a.follows(e, requestPause) {
 		return nil
 	}
 	next := a.oldest().Event
@@ -331,12 +353,13 @@ func actsUpTo(tx *store.ReadTx, last uint64) iter.Seq2[*act, error] {
 		g := grouper{open: make(map[series]*act), stepped: make(map[sender]*act)}
 		m := tx.Meta()
 		for seq := min(last+maxSeqGap, m.Seq); seq >= max(m.FirstSeq, 1); seq-- {
-			e, err := tx.Event(seq)
-			if err != nil {
+			e, errEvent := tx.Event(seq)
+			named, err := tx.NamedCommandOf(seq)
+			if err := cmp.Or(errEvent, err); err != nil {
 				yield(nil, err)
 				return
 			}
-			g.add(e)
+			g.add(e, named)
 
 			for a := g.take(seq - 1); a != nil; a = g.take(seq - 1) {
 				if a.newest().Seq <= last && !yield(a, nil) {

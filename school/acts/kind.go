@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/undo"
 )
 
 // Kind is a category by which an administrator filters the activity log. Each act, which is the work of one request or
@@ -53,6 +54,11 @@ func kindOf(e attendance.Event) Kind {
 	case attendance.UserChange, attendance.SessionsChange, attendance.SessionEnd, attendance.GroupChange,
 		attendance.MembershipChange, attendance.Promotion:
 		return People
+	case attendance.UndoStep:
+		if undo.IsAboutAccounts(d.Kind) {
+			return People
+		}
+		return Attendance
 	case attendance.AuditNote:
 		return kindOfNote(d)
 	case attendance.Refusal:

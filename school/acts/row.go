@@ -23,6 +23,9 @@ type Row struct {
 	Kind     Kind
 	FromHome bool // the act is known to have come from the internet; most events do not record that
 
+	Undo     uint64 // the seq through which the reader can undo the act; 0 for none
+	IsUndone bool
+
 	Event  attendance.Event // the event Query.At if IsOpen, and otherwise the one that the sentence describes
 	IsOpen bool             // the act contains the event Query.At
 
@@ -64,6 +67,7 @@ func (w *writer) row(a *act, at uint64) Row {
 	if r.Actor.Kind == attendance.UserPrincipal {
 		r.Name = w.nameOf(r.Actor.ID)
 	}
+	r.Undo, r.IsUndone = w.undoState(lead.Seq)
 	_, isUse := access.UseFromHome(lead)
 	r.FromHome = isUse || isCheckIn(lead) && lead.Evidence().FromOutside
 
@@ -109,6 +113,9 @@ func (a *act) lead() *command {
 func (w *writer) act(a *act) Line {
 	// A roll call and a batch of messages to guardians have summaries of their own.
 	lead := *a.lead()
+	if lead.Type == attendance.ActUndone {
+		return w.undo(a.commands...)
+	}
 	switch c := contentOf(lead.Event).(type) {
 	case attendance.RollCall:
 		l := w.event(lead)
@@ -119,7 +126,8 @@ func (w *writer) act(a *act) Line {
 			return w.messages(c, a)
 		}
 	}
-	if len(a.commands) == 1 {
+	kind := w.namedKind(lead)
+	if len(a.commands) == 1 && kind != attendance.ImportAct {
 		return w.event(lead)
 	}
 
@@ -131,7 +139,7 @@ func (w *writer) act(a *act) Line {
 	slices.Sort(users)
 	users = slices.Compact(users)
 
-	if a.isAboutOne(len(users)) {
+	if kind != attendance.ImportAct && a.isAboutOne(len(users)) {
 		l := w.event(lead)
 		if lead.Type == attendance.AuditNoted {
 			l.add(w.users(users).String())
@@ -140,7 +148,7 @@ func (w *writer) act(a *act) Line {
 	}
 
 	deeds := w.tally(a)
-	isImport := a.has(func(e attendance.Event) bool {
+	isImport := kind == attendance.ImportAct || a.has(func(e attendance.Event) bool {
 		isStep := access.StepsOf(e.Key) != ""
 		return e.Type == attendance.UserCreated && isStep || strings.HasPrefix(e.Key, importKey+".")
 	})
@@ -269,6 +277,8 @@ func (w *writer) event(c command) Line {
 	case attendance.TokenChange:
 		l.Sentence = w.sentence(e, deed, w.named(d.Name, "log.no_device"))
 		l.add(w.lang.Text("scope." + d.Scope.String()))
+	case attendance.UndoStep:
+		l = w.undo(c)
 	case attendance.Refusal:
 		l.Sentence = w.sentence(e, deed)
 		l.add(w.reason(d.Reason))

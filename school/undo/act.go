@@ -30,8 +30,8 @@ type Act struct {
 	Days    attendance.DayRange // the days of an entry, a roll call or leave for a group
 }
 
-// isAboutAccounts reports whether the acts of a kind change accounts and memberships, as only administrators may.
-func isAboutAccounts(kind attendance.ActKind) bool {
+// IsAboutAccounts reports whether the acts of a kind change accounts and memberships, as only administrators may.
+func IsAboutAccounts(kind attendance.ActKind) bool {
 	return kind == attendance.ImportAct || kind == attendance.DepartureAct || kind == attendance.RemovalAct
 }
 
@@ -47,7 +47,7 @@ func Find(s *access.Scope, seq uint64) (Act, error) {
 	}
 
 	act := Act{Act: stored}
-	if isAboutAccounts(act.Kind) {
+	if IsAboutAccounts(act.Kind) {
 		if s.Viewer.Role != attendance.Admin {
 			return Act{}, errAdminsOnly
 		}
@@ -87,7 +87,7 @@ func Offered(s *access.Scope, seq uint64) (bool, error) {
 	if err != nil || act.IsUndone() {
 		return false, ignoreRefusal(err)
 	}
-	if isAboutAccounts(act.Kind) {
+	if IsAboutAccounts(act.Kind) {
 		return true, nil
 	}
 	p, err := plan(s, act)

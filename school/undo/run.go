@@ -28,16 +28,13 @@ func ReadReason(in *input.Body) (string, error) {
 	return reason, in.Done()
 }
 
-// Prepare returns the plan of a request from the newest state, or the problem with which [Run] would refuse it.
-func Prepare(ctx context.Context, c *access.Caller, r Request) (p Plan, err error) {
+// Prepare is [Read] on the newest state.
+func Prepare(ctx context.Context, c *access.Caller, seq uint64) (p Plan, err error) {
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		p, err = Read(s, r.Seq)
+		p, err = Read(s, seq)
 		return err
 	})
-	if err != nil {
-		return Plan{}, err
-	}
-	return p, p.Check(r)
+	return p, err
 }
 
 // Check returns a problem unless a request has a valid reason, or needs none.
@@ -53,8 +50,8 @@ func (p Plan) Check(r Request) error {
 //
 // After an error, a part of the act may be undone. Repeating the call then does the rest, under any key.
 func Run(ctx context.Context, c *access.Caller, key string, r Request) error {
-	p, err := Prepare(ctx, c, r)
-	if err != nil {
+	p, err := Prepare(ctx, c, r.Seq)
+	if err := cmp.Or(err, p.Check(r)); err != nil {
 		return problem.NotDone(key, err)
 	}
 	last := p.Undone

@@ -31,7 +31,7 @@ func TestRetriedWritesDeclareTheIdempotencyKey(t *testing.T) {
 
 	// docs/operate/load-balancer.md explains why these routes are sent once, although they have a key.
 	sentOnce := regexp.MustCompile(`^/api/v1/((cluster|queue|export|notices)/.*|tokens|reviews|gateway/trial|` +
-		`restore/confirm|.*/(promote|replace|password|bundle|read-again))$`)
+		`restore/confirm|.*/(promote|undo|replace|password|bundle|read-again))$`)
 
 	for _, route := range doc.Paths {
 		path := variable.ReplaceAllString(route.Name, "1")
@@ -70,6 +70,7 @@ var ordinaryWrites = []struct{ method, path, body string }{
 	{"PATCH", "{}", `{"name":"Morning"}`},
 	{"POST", "/assignments", `{"to":"site","schedule_id":1,"since":"DAY"}`},
 	{"POST", "/roll-calls", `{"group_id":1,"date":"DAY","missing":[3]}`},
+	{"DELETE", "{}", ""},
 	{"PUT", "/bells", `{"week":[[{"number":1,"from":"07:15","until":"08:00"}],[],[],[],[],[],[]]}`},
 	{"POST", "/lessons", `{"group_id":1,"date":"DAY","from":"07:30","until":"08:00","subject":"Art","present":[3]}`},
 	{"PATCH", "{}", `{"topic":"Colours"}`},

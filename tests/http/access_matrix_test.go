@@ -118,7 +118,7 @@ var lessonTeacher = map[int]uint64{1: teacherID, 2: adminID}
 
 // probe is the request of a route. Placeholders are replaced by data of the subject: {user} is the
 // id, {name} the name, {record}, {key} and {at} id, key and time of the check-in, {group} the class,
-// and {teacher} the teacher of its lesson.
+// {teacher} the teacher of its lesson, and {roll} the seq of its roll call.
 type probe struct {
 	path   string // if it is not the route's
 	device string // path for devices, if it is another one
@@ -193,6 +193,12 @@ var probes = map[string]probe{
 	"POST /people/{id}/sent-home":              button("/people/{user}/sent-home", "first="+monday),
 	"POST /people/{id}/days/{date}/departures": button(personDay+"/departures", "form=permit"),
 	"POST /people/{id}/days/{date}/notes/end":  button(personDay+"/notes/end", "id={user}&seq=999&last="+tuesday),
+
+	"GET /undo/{id}":                 {path: "/undo/{roll}", noOwn: true},
+	"POST /undo/{id}":                button("/undo/{roll}", "confirmed=true"),
+	"GET /api/v1/events/{seq}/undo":  {path: "/api/v1/events/{roll}/undo", noOwn: true},
+	"POST /api/v1/events/{seq}/undo": {path: "/api/v1/events/{roll}/undo", body: `{}`, noOwn: true},
+	"DELETE /api/v1/roll-calls/{id}": {path: "/api/v1/roll-calls/{group}", noOwn: true},
 
 	"GET /api/v1/note-batches/{id}":    {path: "/api/v1/note-batches/{batch}"},
 	"PATCH /api/v1/note-batches/{id}":  {path: "/api/v1/note-batches/{batch}", body: `{"text":"x"}`, noOwn: true},
@@ -671,6 +677,7 @@ var probes = map[string]probe{
 type matrix struct {
 	*world
 	record, key, at map[int]string
+	roll            map[int]string // by group
 }
 
 func newMatrix(t *testing.T) *matrix {
@@ -714,6 +721,10 @@ func newMatrix(t *testing.T) *matrix {
 	// From now on one device is limited to a group, and must not see its earlier check-ins of others.
 	m.node.setUp(t, attendance.PutToken{TokenID: 2, Name: "gate", Groups: []uint64{1}})
 	m.node.setUpAll(t, matrixFacts()...)
+	m.roll = make(map[int]string)
+	for group := 1; group <= 2; group++ {
+		m.roll[group] = fmt.Sprint(m.do(adminID, "GET", fmt.Sprint("/api/v1/roll-calls/", group), "").at("seq"))
+	}
 	var outside []attendance.Body
 	for user := range m.at { // for the page of doubts
 		outside = append(outside, attendance.CheckIn{
@@ -776,6 +787,7 @@ func (m *matrix) fill(s string, subject int) string {
 	name, _, _ := strings.Cut(emails[subject], "@")
 	return strings.NewReplacer("{user}", fmt.Sprint(subject), "{name}", strings.ToUpper(name[:1])+name[1:], "{record}", m.record[subject],
 		"{batch}", fmt.Sprint(citraID+subject), "{teacher}", fmt.Sprint(lessonTeacher[groupOf[subject]]),
+		"{roll}", m.roll[groupOf[subject]],
 		"{key}", m.key[subject], "{at}", m.at[subject], "{group}", fmt.Sprint(groupOf[subject])).Replace(s)
 }
 

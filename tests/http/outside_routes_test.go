@@ -57,6 +57,7 @@ var (
 		GET /meetings/new, POST /meetings/new, GET /meetings/{id}, POST /meetings/{id}, POST /meetings/{id}/delete,
 		GET /groups/{id}/meetings,
 		GET /note-batches, POST /note-batches, GET /note-batches/{id}, POST /note-batches/{id},
+		GET /undo/{id}, POST /undo/{id},
 
 		GET /desk, GET /desk/board, GET /desk/inside, GET /desk/inside/list, POST /desk/hours, POST /desk/hours/delete,
 		GET /desk/hours, POST /desk/hours/close,

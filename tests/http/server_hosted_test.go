@@ -85,7 +85,7 @@ const hostedAreas = `
 /admin/limits /admin/links /admin/machine-files /admin/machines /admin/new-rules
 /admin/not-taken /admin/params /admin/people /admin/places /admin/profile /admin/promotion /admin/queue
 /admin/restored /admin/schedule /admin/settings /admin/time /admin/today /admin/tokens /agenda /api
-/api/v1/assignments /api/v1/earlier-totals
+/api/v1/assignments /api/v1/earlier-totals /api/v1/events
 /api/v1/at-risk /api/v1/attendances /api/v1/backup /api/v1/bells /api/v1/checkins /api/v1/closings
 /api/v1/corrections /api/v1/days /api/v1/duties /api/v1/gateway /api/v1/groups /api/v1/guardians /api/v1/healthz
 /api/v1/imports /api/v1/jobs /api/v1/journal /api/v1/lessons /api/v1/logs /api/v1/machines /api/v1/note-batches
@@ -95,7 +95,7 @@ const hostedAreas = `
 /api/v1/tokens /api/v1/users /api/v1/weeks /assets /at-risk /check-in /class-lists /dashboard /desk /doubts /family
 /gate /groups /guide /healthz /history /kiosk /lessons /manifest.webmanifest /me /meetings /month-end /note-batches
 /notes /offline /people /pulse /pupils /readyz /recap /records /reviews /sign-in /sign-out /sw.js /teaching
-/timesheets /today /wall /weeks`
+/timesheets /today /undo /wall /weeks`
 
 // areaOf returns the first segment of a path, or the first below /admin, /admin/backups or /api/v1.
 var areaOf = regexp.MustCompile(`^(/api/v1|/admin/backups|/admin)?(/[^/]*)?`).FindString

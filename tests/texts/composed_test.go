@@ -83,6 +83,9 @@ func ofOutcomes(s *source) map[string]values {
 	direct := s.from(pages, "done()", "afterLesson()").but("enrolled")
 	notes := s.from(rules, "noteStateNames").after("note_")
 	return map[string]values{
+		"undo.heading.*": s.from(rules, "actNames"),
+		"undo.reverts.*": s.from("school/undo", "What"),
+
 		"did.*":     direct.and(s.among(pages, indirect), s.among(rules, reviews), requests, notes),
 		"problem.*": s.among(pages, problems).and(s.among(rules, "duplicate"), refusals(s)),
 	}

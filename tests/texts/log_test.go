@@ -39,6 +39,7 @@ func ofLog(s *source) map[string]values {
 		"messages_sent messages_unsent unlisted")
 	return map[string]values{
 		"deed.*":      types.but("fact.created fact.updated fact.deleted").and(facts, s.actions(), others),
+		"log.act.*":   s.from(rules, "actNames"),
 		"logitem.*":   items,
 		"logkind.*":   s.from(log, "Kind"),
 		"lognotice.*": s.from(rules, "topicNames").and(s.among(rules, "absent late retraction")),

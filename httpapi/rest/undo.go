@@ -1,0 +1,127 @@
+package rest
+
+import (
+	"cmp"
+	"net/http"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/bulk"
+	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/school/undo"
+)
+
+// undoRoutes returns the routes that take back an act: what one request or job did, such as a roll call or an import.
+func (a *API) undoRoutes() []auth.Route {
+	const path = "/events/{seq}/undo"
+	staff := access.Staff.About(access.Person)
+	return []auth.Route{
+		get(path, staff, getUndo),
+		post(path, staff, a.postUndo),
+		del("/roll-calls/{id}", access.Staff.About(access.OneGroup), func(r *auth.Request) error {
+			return actByID(r, undo.DeleteRollCall)
+		}),
+	}
+}
+
+type undoJSON struct {
+	Act       uint64            `json:"act"`
+	Kind      string            `json:"kind"`
+	Principal string            `json:"principal"`
+	At        web.Time          `json:"at"`
+	Undone    bool              `json:"undone"`
+	Changes   []undoChangeJSON  `json:"changes"`
+	Closed    []closedMonthJSON `json:"closed_months"`
+}
+
+type undoChangeJSON struct {
+	What    undo.What `json:"what"`
+	UserID  uint64    `json:"user_id,omitempty"`
+	GroupID uint64    `json:"group_id,omitempty"`
+	Stays   bool      `json:"stays"`
+}
+
+type closedMonthJSON struct {
+	Month   string `json:"month"`
+	GroupID uint64 `json:"group_id"`
+}
+
+func jsonUndo(p undo.Plan) undoJSON {
+	out := undoJSON{
+		Act: p.ID, Kind: p.Kind.String(), Principal: p.By.String(), At: web.TimeOf(p.At.Time()), Undone: p.IsUndone(),
+		Changes: []undoChangeJSON{}, Closed: []closedMonthJSON{},
+	}
+	for _, c := range p.Changes {
+		out.Changes = append(out.Changes, undoChangeJSON(c))
+	}
+	for _, m := range p.Closed {
+		out.Closed = append(out.Closed, closedMonthJSON{m.Days.Since.Time().Format(attendance.MonthLayout), m.GroupID})
+	}
+	return out
+}
+
+// getUndo sends what undoing an act would do.
+func getUndo(r *auth.Request) error {
+	q := r.FreshQuery()
+	how := q.Fresh()
+	if err := q.Done(); err != nil {
+		return err
+	}
+	seq, err := r.PathNumber("seq")
+	if err != nil {
+		return err
+	}
+
+	var p undo.Plan
+	if _, err := r.Read(how, func(s *access.Scope) (err error) {
+		p, err = undo.Read(s, seq)
+		return err
+	}); err != nil {
+		return err
+	}
+	return r.SendJSON(http.StatusOK, jsonUndo(p))
+}
+
+// postUndo undoes an act, and sends the plan that it has carried out. For a large act, it starts a job instead.
+func (a *API) postUndo(r *auth.Request) error {
+	request, err := readUndo(r)
+	if err != nil {
+		return err
+	}
+	key, err := r.IdempotencyKey()
+	if err != nil {
+		return err
+	}
+	p, err := undo.Prepare(r.Context(), r.Caller, request.Seq)
+	if err := cmp.Or(err, p.Check(request)); err != nil {
+		return err
+	}
+
+	task, from := bulk.UndoTask(key, request, p), bulk.Origin{Page: r.HTTP.URL.Path, Key: key}
+	id, outcome := bulk.Submit(r.Context(), a.Jobs, r.Caller, a.Rand, task, from)
+	if outcome.Err != nil {
+		return outcome.Err
+	}
+	if id == "" {
+		out := jsonUndo(p)
+		out.Undone = out.Undone || p.Reverted() > 0
+		return r.SendJSON(http.StatusOK, out)
+	}
+
+	job, err := a.Jobs.Find(r.Context(), id)
+	if err != nil {
+		return admin.JobProblem(err)
+	}
+	return a.sendStarted(r, job)
+}
+
+// readUndo reads the path and the optional body.
+func readUndo(r *auth.Request) (request undo.Request, err error) {
+	request.Seq, err = r.PathNumber("seq")
+	if err == nil && r.HTTP.ContentLength != 0 {
+		request.Reason, err = undo.ReadReason(r.ReadJSON())
+	}
+	return request, err
+}

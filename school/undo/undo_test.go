@@ -1,0 +1,286 @@
+package undo_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/bulk"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/schooltest"
+	"github.com/hadir-school/hadir/school/undo"
+)
+
+// The people and classes of a school from setUp.
+const (
+	admin = iota + 1
+	teacher
+	colleague
+	ani
+	budi
+	citra
+
+	classA, classB = 1, 2
+)
+
+const monday = schooltest.Monday
+
+type school struct{ *schooltest.School }
+
+// setUp prepares a school on Monday at 09:00. Ani and Budi are in the teacher's class, and Citra in her colleague's.
+func setUp(base *schooltest.School) school {
+	s := school{base}
+	s.AddSchedule(0, facts.UsualWeek())
+	s.AddUser("Ratna", attendance.Admin)
+	s.AddUser("Agus", attendance.Teacher)
+	s.AddUser("Sri", attendance.Teacher)
+	for _, name := range []string{"Ani", "Budi", "Citra"} {
+		s.AddUser(name, attendance.Student)
+	}
+	s.AddGroup("7A", attendance.Class, []uint64{ani, budi}, teacher)
+	s.AddGroup("7B", attendance.Class, []uint64{citra}, colleague)
+	s.At(monday, "09:00")
+	return s
+}
+
+func by(user uint64) attendance.Principal {
+	return attendance.Principal{Kind: attendance.UserPrincipal, ID: user}
+}
+
+// callRoll saves Monday's roll call of 7A, at which Ani is absent and Budi is sick.
+func (s school) callRoll() attendance.Fact {
+	s.T.Helper()
+	call, err := register.TakeRollCall(s.T.Context(), s.Caller(teacher), "roll", register.Answers{
+		GroupID: classA, Day: monday, Session: 1,
+		Changes: map[uint64]register.Change{ani: {Answer: register.Absent}, budi: {Answer: register.Sick}},
+	})
+	s.Must(err)
+	return call
+}
+
+func (s school) read(user, seq uint64) (undo.Plan, error) {
+	return undo.Prepare(s.T.Context(), s.Caller(user), seq)
+}
+
+func (s school) run(user, seq uint64, reason string) error {
+	return undo.Run(s.T.Context(), s.Caller(user), fmt.Sprint("undo-", seq), undo.Request{Seq: seq, Reason: reason})
+}
+
+func (s school) isOffered(user, seq uint64) bool {
+	s.T.Helper()
+	is, err := schooltest.Read(s.School, user, func(tx *access.Scope) (bool, error) { return undo.Offered(tx, seq) })
+	s.Must(err)
+	return is
+}
+
+// closeNovember closes the month of Monday for both classes.
+func (s school) closeNovember() {
+	s.T.Helper()
+	s.At(monday+9, "06:00")
+	_, err := recap.Close(s.T.Context(), s.Caller(admin), recap.Selection{Days: monday.Month(), View: recap.Days}, "")
+	s.Must(err)
+}
+
+// revisions returns the revisions of a class's November.
+func (s school) revisions(class uint64) []attendance.Closing {
+	s.T.Helper()
+	sheets, err := schooltest.Read(s.School, admin, func(tx *access.Scope) ([]recap.Sheet, error) {
+		return recap.Read(s.T.Context(), tx, recap.Selection{GroupID: class, Days: monday.Month(), View: recap.Days})
+	})
+	s.Must(err)
+	if sheets[0].HasChanged() {
+		s.T.Errorf("the report of class %d differs from its last revision", class)
+	}
+	return sheets[0].Revisions
+}
+
+func TestUndoIsOfferedToThoseWhoMayMakeTheEntry(t *testing.T) {
+	s := setUp(schooltest.New(t))
+	days := attendance.Dates{First: monday, Last: monday}
+	leave := attendance.Note{Dates: days, Code: attendance.OnDuty, State: attendance.Approved}
+	correction := attendance.Correction{UserID: ani, Day: monday, Session: 1, Code: attendance.Late, Reason: "bus"}
+	own := attendance.Correction{UserID: teacher, Day: monday, Session: 1, Code: attendance.Late, Reason: "bus"}
+	batch := attendance.PutBatch{Note: leave, Users: []uint64{ani, citra}}
+	twin := s.AddUser("Ani", attendance.Student)
+
+	for _, c := range []struct {
+		name string
+		seq  uint64
+		want []uint64
+	}{
+		{"roll call", s.callRoll().Seq, []uint64{admin, teacher}},
+		{"correction", s.DoAs(by(admin), attendance.PutFact{Content: correction}).Seq, []uint64{admin, teacher}},
+		{"correction about the teacher", s.DoAs(by(admin), attendance.PutFact{Content: own}).Seq, []uint64{admin}},
+		{
+			"arrival by hand", s.DoAs(by(admin), attendance.CheckIn{UserID: citra, Kind: attendance.In}).Seq,
+			[]uint64{admin, colleague},
+		},
+		{"own check-in", s.DoAs(by(ani), attendance.CheckIn{UserID: ani, Kind: attendance.In}).Seq, nil},
+		{"leave for two classes", s.DoAs(by(admin), batch).Seq, []uint64{admin}},
+		{"removal", s.DoAs(by(admin), attendance.RemoveUser{UserID: twin}).Seq, []uint64{admin}},
+		{"no event", 1 << 40, nil},
+	} {
+		for _, user := range []uint64{admin, teacher, colleague, ani} {
+			want := slices.Contains(c.want, user)
+			if got := s.isOffered(user, c.seq); got != want {
+				t.Errorf("%s: offered to user %d is %t, want %t", c.name, user, got, want)
+			}
+			if !want && s.run(user, c.seq, "") == nil {
+				t.Errorf("%s: user %d has undone it", c.name, user)
+			}
+		}
+	}
+}
+
+func TestFrontDeskUndoesOnlyToday(t *testing.T) {
+	s := setUp(schooltest.New(t))
+	s.Put(attendance.Duty{
+		UserID: colleague, Post: attendance.FrontDeskDuty, Dates: attendance.Dates{First: monday, Last: monday + 1},
+	})
+	call := s.callRoll()
+	if !s.isOffered(colleague, call.Seq) {
+		t.Error("the front desk cannot undo today's roll call")
+	}
+	s.At(monday+1, "09:00")
+	if _, err := s.read(colleague, call.Seq); !problem.IsCode(err, problem.CodeForbidden) {
+		t.Errorf("the front desk previews yesterday's roll call: %v", err)
+	}
+}
+
+func TestPlanNamesNoPersonWhomTheCallerMayNotSee(t *testing.T) {
+	s := setUp(schooltest.New(t))
+	leave := attendance.Note{
+		Dates: attendance.Dates{First: monday, Last: monday}, Code: attendance.OnDuty, State: attendance.Approved,
+	}
+	s.Do(attendance.Join{GroupID: classB, Users: []uint64{ani}, DayRange: monday.Onwards()})
+	batch := s.DoAs(by(admin), attendance.PutBatch{Note: leave, Users: []uint64{ani, budi}})
+	leave.UserID, leave.Code = ani, attendance.Sick
+	s.DoAs(by(admin), attendance.PutFact{ID: 1, Seq: batch.Seq - 1, Content: leave})
+
+	for user, named := range map[uint64]uint64{admin: ani, teacher: 0} {
+		p, err := s.read(user, batch.Seq)
+		s.Must(err)
+		want := []undo.Change{{What: undo.Note, UserID: named, Stays: true}, {What: undo.Note, UserID: budi}}
+		if !slices.Equal(p.Changes, want) || p.IsSmall() {
+			t.Errorf("user %d gets the changes %+v, want %+v after a confirmation", user, p.Changes, want)
+		}
+	}
+}
+
+func TestUndoInAClosedMonthNeedsAnAdministratorAndAReason(t *testing.T) {
+	s := setUp(schooltest.New(t))
+	s.At(monday+7, "09:00")
+	seq := s.DoAs(by(teacher), attendance.PutFact{Content: attendance.Correction{
+		UserID: ani, Day: monday + 7, Session: 1, Code: attendance.Present, Reason: "seen",
+	}}).Seq
+	s.closeNovember()
+
+	if err := s.run(teacher, seq, "wrong pupil"); !problem.IsCode(err, problem.CodeMonthClosed) {
+		t.Errorf("a teacher: %v, want month_closed", err)
+	}
+	if err := s.run(admin, seq, ""); !problem.IsCode(err, problem.CodeInvalidBody) {
+		t.Errorf("without a reason: %v, want invalid_body", err)
+	}
+	if s.isOffered(teacher, seq) || !s.isOffered(admin, seq) {
+		t.Error("the undo must be offered to the administrator alone")
+	}
+	s.Must(s.run(admin, seq, "wrong pupil"))
+	if a, b := s.revisions(classA), s.revisions(classB); len(a) != 2 || a[1].Reason != "wrong pupil" || len(b) != 1 {
+		t.Errorf("got %d and %d revisions, want 2 with the reason, and 1", len(a), len(b))
+	}
+}
+
+func TestRetryStoresTheMissingRevision(t *testing.T) {
+	schooltest.EachFault(t, func(base *schooltest.School, inject func(func())) {
+		s := setUp(base)
+		call := s.callRoll()
+		s.closeNovember()
+
+		c, request := s.Caller(admin), undo.Request{Seq: call.Seq, Reason: "wrong day"}
+		var err error
+		inject(func() { err = undo.Run(s.T.Context(), c, "key", request) })
+		if err != nil {
+			s.Must(undo.Run(s.T.Context(), s.Caller(admin), "key", request))
+		}
+
+		all := s.revisions(classA)
+		if len(all) != 2 {
+			s.T.Fatalf("got %d revisions, want 2", len(all))
+		}
+		for _, line := range all[1].Lines { // The signed A of Ani has lost its evidence, too.
+			if code := line.Days[monday-all[1].Month][0]; code != attendance.Unknown {
+				s.T.Errorf("user %d has %s on Monday, want unknown", line.UserID, code)
+			}
+		}
+	})
+}
+
+func TestUndoneMoveRevisesBothClasses(t *testing.T) {
+	s := setUp(schooltest.New(t))
+	c := s.Caller(admin)
+	c.IsSelf(admin)
+	c.BeginAct(attendance.ImportAct, "job")
+	move := attendance.Join{GroupID: classB, Users: []uint64{ani}, DayRange: monday.Onwards()}
+	moved, err := c.Step(t.Context(), move)
+	s.Must(err)
+	s.closeNovember()
+
+	p, err := s.read(admin, moved.Outcome.Seq)
+	s.Must(err)
+	if want := []undo.Change{{What: undo.Class, UserID: ani, GroupID: classA}}; !slices.Equal(p.Changes, want) {
+		t.Errorf("got the changes %+v, want %+v", p.Changes, want)
+	}
+	s.Must(s.run(admin, p.ID, "last year's list"))
+	if a, b := s.revisions(classA), s.revisions(classB); len(a) != 2 || len(b) != 2 {
+		t.Errorf("got %d and %d revisions, want 2 each", len(a), len(b))
+	}
+}
+
+func TestInterruptedJobFinishesTheUndo(t *testing.T) {
+	const pupils = 60 // more than one step
+	schooltest.EachFault(t, func(base *schooltest.School, inject func(func())) {
+		s := setUp(base)
+		c := s.Caller(admin)
+		c.IsSelf(admin)
+		c.BeginAct(attendance.ImportAct, "job")
+		for i := range pupils {
+			put := attendance.PutUser{Name: fmt.Sprint("Siswa ", i), Role: attendance.Student, Active: new(true)}
+			_, err := c.Step(s.T.Context(), put)
+			s.Must(err)
+		}
+		request := undo.Request{Seq: s.Meta().Seq}
+		p, err := s.read(admin, request.Seq)
+		s.Must(err)
+		file, err := json.Marshal(bulk.UndoTask("key", request, p))
+		s.Must(err)
+
+		run := func(owner *access.Caller) error {
+			_, err := bulk.Run(s.T.Context(), owner, s.Cluster.Rand, jobs.Task{File: file})
+			return err
+		}
+		owner := s.Caller(admin)
+		inject(func() { err = run(owner) })
+		if err != nil {
+			s.Must(run(s.Caller(admin)))
+		}
+
+		for _, id := range p.Users() {
+			u, err := schooltest.Read(s.School, admin, func(tx *access.Scope) (attendance.User, error) {
+				return tx.User(id)
+			})
+			if err != nil || !u.Removed {
+				s.T.Fatalf("user %d is not removed: %v", id, err)
+			}
+		}
+		if p.Reverted() != pupils || s.isOffered(admin, request.Seq) {
+			s.T.Errorf("the plan had %d changes, want %d, and an undone act", p.Reverted(), pupils)
+		}
+	})
+}
