@@ -171,7 +171,8 @@ func (a *API) getUsersExport(r *auth.Request) error {
 		q.Wrong("format", invalid.Choice, strings.Join(fileFormats, ", "))
 	}
 	form := sheet.FormOf(cmp.Or(fileFormat(r, q), sheet.XLSX.Extension()), q.Flag("spreadsheet"))
-	filter, tag, how := people.ReadDirectoryFilter(q), fileLanguage(q), q.Fresh()
+	filter, tag := people.ReadDirectoryFilter(q), fileLanguage(q)
+	how := q.Fresh()
 	if err := q.Done(); err != nil {
 		return err
 	}

@@ -127,8 +127,9 @@ func (e *entry) dropUnedited(stored listing) {
 	}
 	// The groups stay after a change of class, because a pupil must then join a second class again.
 	if !e.isSheetClass && drops(classField, yearField, sectionField, yearClassField, homeroomField, dutyField) {
-		e.classes, e.classCell, e.wrongClass = nil, "", nil
-		e.hasClassColumn, e.lostClass, e.keepsClasses = false, false, true
+		e.classes, e.classCell = nil, ""
+		e.wrongClass, e.lostClass = nil, false
+		e.hasClassColumn, e.keepsClasses = false, true
 		if drops(groupsField) {
 			e.groups = nil
 		}
