@@ -12,7 +12,6 @@ import (
 // part of that button, which Enter may safely press.
 var pressedByEnter = map[string]string{
 	"/admin/clock/shift":                   "shift.count",       // It only previews.
-	"/admin/letterhead/logo":               "letterhead.upload", // The other button belongs to another form.
 	"/admin/promotion/undo":                "promotion.undo",    // The other button belongs to another form.
 	"/admin/servers/add":                   "addserver.another", // The only field is the password for a new token.
 	"/admin/people/{{$.Person.ID}}/active": "person.deactivate", // The form shows one of its buttons at a time.

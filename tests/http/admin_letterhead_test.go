@@ -13,14 +13,15 @@ import (
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
-// logoForm returns the body of the form that uploads a logo.
+// logoForm returns the body of the form that uploads a logo, with a typed address.
 func logoForm(file string) string {
-	return "--grenze\r\nContent-Disposition: form-data; name=logo; filename=a\r\n\r\n" + file + "\r\n--grenze--\r\n"
+	return "--grenze\r\nContent-Disposition: form-data; name=address\r\n\r\nJl. Mawar 7\r\n" +
+		"--grenze\r\nContent-Disposition: form-data; name=logo; filename=a\r\n\r\n" + file + "\r\n--grenze--\r\n"
 }
 
 func (w *world) uploadLogo(file string) reply {
 	w.t.Helper()
-	return w.do(adminID, "POST", "/admin/letterhead/logo", logoForm(file), "Content-Type", uploadMedia)
+	return w.do(adminID, "POST", "/admin/letterhead", logoForm(file), "Content-Type", uploadMedia)
 }
 
 func TestLogoAppearsOnPagesUntilItIsRemoved(t *testing.T) {
@@ -31,7 +32,8 @@ func TestLogoAppearsOnPagesUntilItIsRemoved(t *testing.T) {
 		t.Fatal(err)
 	}
 	upload := func() string {
-		page := w.wantDone(w.uploadLogo(file.String()+"<script>"), "/admin/letterhead", "logo_saved")
+		page := w.wantDone(w.uploadLogo(file.String()+"<script>"), "/admin/letterhead", "letterhead_saved")
+		wantParts(t, page, "Jl. Mawar 7</textarea>")
 		return regexp.MustCompile(`/assets/logo\.\w+`).FindString(page)
 	}
 	old, link := upload(), upload()
@@ -49,17 +51,17 @@ func TestLogoAppearsOnPagesUntilItIsRemoved(t *testing.T) {
 	wantAbsent(t, w.get(0, old).Header.Get("Cache-Control"), "immutable")
 
 	for file, text := range map[string]string{
-		"": "Pilih dulu", "<svg/>": "Berkas SVG", "....ftypheic": "Foto HEIC", "%PDF": "bukan PNG atau JPEG",
+		"<svg/>": "Berkas SVG", "....ftypheic": "Foto HEIC", "%PDF": "bukan PNG atau JPEG",
 		file.String()[:60]: "rusak",
 	} {
-		w.wantPage(w.uploadLogo(file), http.StatusBadRequest, text, link)
+		w.wantPage(w.uploadLogo(file), http.StatusBadRequest, text, link, "Jl. Mawar 7</textarea>")
 	}
 	large := w.uploadLogo(strings.Repeat("x", letterhead.MaxUpload))
-	wantAbsent(t, w.wantPage(large, http.StatusRequestEntityTooLarge, "Gambar ini terlalu besar"),
+	wantAbsent(t, w.wantPage(large, http.StatusRequestEntityTooLarge, "Gambar ini terlalu besar", "Jl. Mawar 7<"),
 		texttest.Phrase(t, "problem.too_large", "baris judul"))
 
-	removed := w.postForm(adminID, "/admin/letterhead/logo/delete", "delete=logo")
-	wantAbsent(t, w.wantDone(removed, "/admin/letterhead", "logo_deleted"), "/assets/logo")
+	removed := w.postForm(adminID, "/admin/letterhead", "remove_logo=on")
+	wantAbsent(t, w.wantDone(removed, "/admin/letterhead", "letterhead_saved"), "/assets/logo")
 	w.want(w.get(0, link), http.StatusNotFound, "not_found")
 }
 
