@@ -340,7 +340,7 @@ var checkInStatus = map[EventType]Status{
 
 func (e *Event) canon(c codec) {
 	c.version()
-	c.fields(&e.Seq, &e.Index, &e.At, &e.SetBack, (*uint8)(&e.Type))
+	e.header(c)
 	e.sender(c)
 	c.fields(&e.Key, &e.Node)
 	if c.r != nil {
@@ -352,6 +352,9 @@ func (e *Event) canon(c codec) {
 	}
 	e.Detail = e.Detail.canon(c)
 }
+
+// header writes or reads the fields up to Type.
+func (e *Event) header(c codec) { c.fields(&e.Seq, &e.Index, &e.At, &e.SetBack, (*uint8)(&e.Type)) }
 
 // viaFlag is set in the stored kind of an event's principal if a Via follows.
 const viaFlag = 0x80

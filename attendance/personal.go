@@ -113,6 +113,18 @@ func DecodeEvent(b []byte) (Event, error) {
 	return e, nil
 }
 
+// TypeOfEvent returns the type of a stored event, at a fraction of the cost of [DecodeEvent].
+func TypeOfEvent(b []byte) (EventType, error) {
+	r := NewReader(b)
+	if r.Version(erasedLayout) != singleLayout {
+		r = NewReader(r.take())
+		r.Version(singleLayout)
+	}
+	var e Event
+	e.header(codec{r: r})
+	return e.Type, r.err
+}
+
 // decodeEvent is like decode, but keeps the event off the heap. personal is nil for an event with a single part.
 func decodeEvent(b []byte, personal *codec) (e Event, _ error) {
 	r := NewReader(b)

@@ -68,6 +68,9 @@ type UnknownCard struct {
 	// ByHand is set if the badge cannot be assigned to a person. It is the day on which the user must then enter the
 	// arrival as a correction.
 	ByHand string
+
+	IsReplaced bool   // the card has belonged to a person who is still at the school
+	Former     string // that person's name, if she is a pupil
 }
 
 // CardOwner is the search for the owner of an unknown badge.

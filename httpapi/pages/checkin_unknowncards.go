@@ -15,7 +15,7 @@ import (
 
 // readUnknownCards lists the badges (cards or PINs) that were used at a device but belong to no user, each with its
 // first check-in. It covers today, and a night session that is still running.
-func (b rows) readUnknownCards(d *ui.DeskBoard) error {
+func (b rows) readUnknownCards(cards *people.FormerCards, d *ui.DeskBoard) error {
 	// Collect the event number of each badge's first check-in, unless the badge has been assigned to a user since.
 	var firsts []uint64
 	seen := make(map[attendance.Identifier]bool)
@@ -39,7 +39,7 @@ func (b rows) readUnknownCards(d *ui.DeskBoard) error {
 	d.AllCards = len(firsts)
 	slices.Sort(firsts)
 	for _, seq := range slices.Backward(firsts[max(0, len(firsts)-maxRowsOf(d)):]) {
-		row, _, err := readUnknownCard(b.tx, seq)
+		row, _, err := readUnknownCard(b.tx, cards, seq)
 		if err != nil {
 			return err
 		}
@@ -49,7 +49,9 @@ func (b rows) readUnknownCards(d *ui.DeskBoard) error {
 }
 
 // readUnknownCard returns today's check-in of an unknown badge, and the badge.
-func readUnknownCard(tx *access.Scope, seq uint64) (row ui.UnknownCard, badge attendance.Identifier, err error) {
+func readUnknownCard(
+	tx *access.Scope, cards *people.FormerCards, seq uint64,
+) (row ui.UnknownCard, badge attendance.Identifier, err error) {
 	tap, sender, err := people.UnknownBadge(tx, seq)
 	if err != nil {
 		return row, badge, err
@@ -58,8 +60,16 @@ func readUnknownCard(tx *access.Scope, seq uint64) (row ui.UnknownCard, badge at
 	if err != nil {
 		return ui.UnknownCard{}, attendance.Identifier{}, err
 	}
+	former, err := cards.Holder(tx.ReadTx, tap.Badge)
+	if err != nil {
+		return ui.UnknownCard{}, attendance.Identifier{}, err
+	}
+
 	at := siteZone(tx.Params().Zone).local(tap.At)
-	row = ui.UnknownCard{Seq: seq, Badge: uiBadge(tap.Badge), At: at, Device: device.Name}
+	row = ui.UnknownCard{Seq: seq, Badge: uiBadge(tap.Badge), At: at, Device: device.Name, IsReplaced: former.ID != 0}
+	if former.Role == attendance.Student {
+		row.Former = tx.NameInSchool(former.ID, former.Name)
+	}
 	if tap.Badge.Kind.IsScanned() {
 		row.ByHand = tap.Day.String()
 	}

@@ -82,7 +82,7 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 		rolls := slices.Concat(classes, others)
 		b.tooMany = d.IsWhole
 		lists = b.sortIntoLists(rolls, d.People)
-		return errors.Join(b.readLists(lists, d), b.search(rolls, d), b.readUnknownCards(d),
+		return errors.Join(b.readLists(lists, d), b.search(rolls, d), b.readUnknownCards(&s.cards, d),
 			readGaps(tx, classes, d), s.readContactStatuses(tx, rolls, statuses))
 	})
 	if err != nil {

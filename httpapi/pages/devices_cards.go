@@ -215,7 +215,7 @@ func readCardOwner(r *request, d *ui.CardOwner) error {
 	}
 	return r.Find(r.Context(), func(tx *access.Scope) (err error) {
 		var badge attendance.Identifier
-		if d.UnknownCard, badge, err = readUnknownCard(tx, seq); err != nil {
+		if d.UnknownCard, badge, err = readUnknownCard(tx, &r.site.cards, seq); err != nil {
 			return err
 		}
 		text := d.Query
@@ -261,6 +261,11 @@ func linkCard(r *request, in *form, _ *ui.CardOwner) (next, error) {
 	if err := cmp.Or(errSeq, err); err != nil {
 		return nil, err
 	}
-	then := done(deskPath, "card_linked").naming(details{user: user})
-	return then, people.LinkBadge(r.Context(), r.Caller, in.key, seq, user)
+
+	link := people.BadgeLink{Seq: seq, User: user, Revives: in.values.Has("confirmed")}
+	replaces, err := people.LinkBadge(r.Context(), r.Caller, in.key, &r.site.cards, link)
+	if replaces {
+		return done(deskPath, "card_relinked").naming(details{user: user}), err
+	}
+	return done(deskPath, "card_linked").naming(details{user: user}), err
 }

@@ -88,6 +88,7 @@ type Site struct {
 	ui        *ui.Pages
 	changes   recap.ChangeIndex // finds finalized monthly reports whose data has changed since
 	uses      home.Uses
+	cards     people.FormerCards
 	previewer admin.Previewer
 	// lacks reports whether an address leads to a page that the school does not have, because a hosting provider runs
 	// its servers.

@@ -60,24 +60,44 @@ func MayLinkBadge(c *access.Caller, u attendance.User) bool {
 	return u.Active && (c.Kind() == access.Admin || u.Role == attendance.Student)
 }
 
-// LinkBadge assigns the [UnknownBadge] of a check-in to a user.
-func LinkBadge(ctx context.Context, c *access.Caller, key string, seq, user uint64) error {
+// BadgeLink assigns the [UnknownBadge] of the check-in Seq to a user.
+type BadgeLink struct {
+	Seq, User uint64
+	// Revives confirms that a card which was replaced may work again; see [FormerCards].
+	Revives bool
+}
+
+// LinkBadge stores a link. replaces reports whether the user had another badge of that kind, which has stopped working.
+func LinkBadge(
+	ctx context.Context, c *access.Caller, key string, cards *FormerCards, link BadgeLink,
+) (replaces bool, _ error) {
 	var tap attendance.Tap
 	if err := c.Find(ctx, func(s *access.Scope) error {
-		u, err := s.User(user)
+		u, err := s.User(link.User)
 		if err != nil || !MayLinkBadge(c, u) {
 			return cmp.Or(err, error(errNotForDesk))
 		}
-		tap, _, err = UnknownBadge(s, seq)
-		return err
+		if tap, _, err = UnknownBadge(s, link.Seq); err != nil {
+			return err
+		}
+		// Linking would revive a lost printed card, or accept a code that a pupil has made up.
+		if tap.Badge.Kind.IsScanned() {
+			return errNotLinkable
+		}
+
+		former, err := cards.Holder(s.ReadTx, tap.Badge)
+		if err != nil {
+			return err
+		}
+		if former.ID != 0 && !link.Revives {
+			return problem.InvalidField("confirmed", invalid.Missing)
+		}
+		replaces = u.Identifier(tap.Badge.Kind) != "" && !u.Has(tap.Badge)
+		return nil
 	}); err != nil {
-		return err
+		return false, err
 	}
-	// Linking would revive a lost printed card, or accept a code that a pupil has made up.
-	if tap.Badge.Kind.IsScanned() {
-		return errNotLinkable
-	}
-	return SetBadge(ctx, c, key, user, tap.Badge)
+	return replaces, SetBadge(ctx, c, key, link.User, tap.Badge)
 }
 
 var errNoTestCard = invalid.New("test_card", invalid.Unknown)

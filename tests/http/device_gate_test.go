@@ -83,6 +83,27 @@ func TestUnknownCardAt0655LinkedAt0720IsPresentAt0655(t *testing.T) {
 	s.form(teacherID, link, fmt.Sprint("user_id=", aniID), http.StatusConflict)
 }
 
+func TestReplacedCardSaysSoAndNeedsATickToWorkAgain(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.pairKiosk()
+	s.assignDuty("front_desk")
+	s.giveCard(aniID, aniCard)
+	s.giveCard(aniID, "0563537555")
+	s.setClock(monday, "06:55")
+	s.readCard("06:55", "in", aniCard)
+
+	desk := s.page(teacherID, "/desk")
+	wantParts(t, wordsOf(desk), "Replaced card …7489")
+	link := regexp.MustCompile(`/desk/cards/\d+`).FindString(desk)
+	wantParts(t, wordsOf(s.page(teacherID, link+"?q=ani")), "It belonged to Ani", "Make this old card work again")
+	s.form(teacherID, link, fmt.Sprint("user_id=", aniID), http.StatusBadRequest)
+	wantParts(t, string(s.must(adminID, "GET /users/3", "").body), "0563537555")
+
+	linked := s.form(teacherID, link, fmt.Sprint("confirmed=on&user_id=", aniID), http.StatusSeeOther)
+	wantParts(t, linked.Header.Get("Location"), "did=card_relinked")
+}
+
 func TestCardLinkedOnALaterDayWaitsForAPerson(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
