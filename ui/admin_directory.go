@@ -21,6 +21,11 @@ type People struct {
 	IDs string // the ranges of user ids to which the list is limited; "" for everyone
 }
 
+// HasLeavers reports whether the page lists a deactivated person.
+func (p People) HasLeavers() bool {
+	return slices.ContainsFunc(p.Rows, func(r PersonRow) bool { return !r.Active && !r.Erased })
+}
+
 // LackFilter is a button that filters the list to the pupils who lack something, such as a class or a card.
 type LackFilter struct {
 	// Lack is what the pupils lack: "class", "phone" or "card".

@@ -17,7 +17,7 @@ type Picked struct {
 type SkippedPerson struct {
 	ID   uint64
 	Name string // "" for an unknown id
-	Why  string // unknown, left, staff, in_class or self
+	Why  string // unknown, left, active, staff, in_class or self
 }
 
 // MovePage asks for the class of some pupils, and then shows the result.
@@ -44,4 +44,15 @@ type LeaversPage struct {
 	// Saved is the last day that was stored. It is zero until the form is saved.
 	Saved          time.Time
 	AreDeactivated bool
+}
+
+// ReturnsPage asks for the day on which some people who have left come back, and then shows the result.
+type ReturnsPage struct {
+	Inputs
+	Picked Picked
+	Action string
+	Since  string // value in the form
+
+	// Saved is the day that was stored. It is zero until the form is saved.
+	Saved time.Time
 }

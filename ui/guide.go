@@ -74,6 +74,7 @@ var sections = map[string]string{
 	"People":      "list",
 	"NewPerson":   "list#add-a-person",
 	"LeaversPage": "list#several-at-once",
+	"ReturnsPage": "list#several-at-once",
 	"MovePage":    "list#several-at-once",
 	"GroupList":   "people#classes-and-departments",
 	"GroupPage":   "people#classes-and-departments",

@@ -41,8 +41,9 @@ func (s *Site) peopleRoutes() []auth.Route {
 		get(peopleFilePath, access.Admins, list.download(downloadPeople)),
 		get(peoplePath+"/new", access.Admins, add.show),
 		post(selectionPath, access.Admins, list.form(s.actOnPicked)),
-		post(movePath, access.Admins, s.movePage().form(askingAboutMove)),
-		post(leaversPath, access.Admins, s.leaversPage().form(askingAboutLeavers)),
+		post(movePath, access.Admins, s.movePage().form(askingAboutPicked(movePicked))),
+		post(leaversPath, access.Admins, s.leaversPage().form(askingAboutPicked(departPicked))),
+		post(returnsPath, access.Admins, s.returnsPage().form(askingAboutPicked(readmitPicked))),
 	}
 }
 

@@ -150,6 +150,7 @@ const (
 	peopleFilePath     = peoplePath + "/export"
 	selectionPath      = peoplePath + "/selection"
 	movePath           = peoplePath + "/move"
+	returnsPath        = peoplePath + "/returns"
 	leaversPath        = peoplePath + "/leavers"
 	placesPath         = "/admin/places"
 	profilePath        = "/admin/profile"

@@ -27,6 +27,7 @@ type Skip string
 const (
 	IsUnknown Skip = "unknown"
 	HasLeft   Skip = "left"     // the user is deactivated
+	IsActive  Skip = "active"   // the action is for deactivated users only
 	IsStaff   Skip = "staff"    // the action is for pupils only
 	IsInClass Skip = "in_class" // the pupil is in the target class already
 	IsCaller  Skip = "self"     // administrators cannot apply the action to themselves

@@ -3,6 +3,7 @@ package people
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -10,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // This file lets people who have left come back to the school.
@@ -86,6 +88,84 @@ func readmit(ctx context.Context, c *access.Caller, key string, r Return) error 
 		return partly(key, err)
 	}
 	return err
+}
+
+// Returns records that several people come back on the same day, each to her [FormerGroups]; see [Return].
+type Returns struct {
+	Users []uint64
+	Since attendance.Day
+}
+
+// PickReturning returns the users among the given ids who have left, and can come back.
+func PickReturning(tx *store.ReadTx, users []uint64) (p Picked, _ error) {
+	active, err := PickActive(tx, users)
+	if err != nil {
+		return Picked{}, err
+	}
+	for _, u := range active.Users {
+		p.Skipped = append(p.Skipped, Skipped{u, IsActive})
+	}
+	for _, s := range active.Skipped {
+		if s.Why == HasLeft && !s.Erased && !s.Removed {
+			p.Users = append(p.Users, s.User)
+		} else {
+			p.Skipped = append(p.Skipped, Skipped{s.User, IsUnknown})
+		}
+	}
+	return p, nil
+}
+
+// plan returns who comes back, and the return of each.
+func (all Returns) plan(s *access.Scope) (Picked, map[uint64]Return, error) {
+	picked, err := PickReturning(s.ReadTx, all.Users)
+	if err != nil {
+		return Picked{}, nil, err
+	}
+	byUser := make(map[uint64]Return)
+	for _, u := range picked.Users {
+		groups, err := FormerGroups(s, u.ID)
+		if err != nil {
+			return Picked{}, nil, err
+		}
+		r := Return{User: u.ID, Since: all.Since}
+		for _, g := range groups {
+			r.Groups = append(r.Groups, g.ID)
+		}
+		byUser[u.ID] = r
+	}
+	return picked, byUser, nil
+}
+
+func (all Returns) draft(s *access.Scope, d *classlist.Draft) error {
+	picked, byUser, err := all.plan(s)
+	if err != nil {
+		return err
+	}
+	for _, u := range picked.Users {
+		if err := byUser[u.ID].draft(s, d); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ReadmitAll stores the returns, and returns who has come back. After an error, the same call continues with the people
+// who are still deactivated.
+func ReadmitAll(ctx context.Context, c *access.Caller, key string, all Returns) (picked Picked, _ error) {
+	if err := checkReturn(ctx, c, key, all); err != nil {
+		return Picked{}, err
+	}
+	var byUser map[uint64]Return
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		picked, byUser, err = all.plan(s)
+		return err
+	}); err != nil {
+		return Picked{}, problem.NotDone(key, err)
+	}
+
+	return picked, changeEach(ctx, c, picked.IDs(), func(user uint64) error {
+		return readmit(ctx, c, fmt.Sprint(key, ".", user), byUser[user])
+	})
 }
 
 // FormerGroups returns the groups that a user has left most recently, so that a returning user can rejoin them. It

@@ -432,6 +432,7 @@ var probes = map[string]probe{
 	"POST /account/nickname":       button("", "nickname=Bu+Dewi"),
 	"POST /admin/people/selection": {body: "do=move&pick.3=on", media: formMedia},
 	"POST /admin/people/leavers":   {body: "pick.3=on&last_day=2099-07-12", media: formMedia},
+	"POST /admin/people/returns":   {body: "pick.3=on&since=2099-07-12", media: formMedia},
 	"POST /admin/people/move":      {body: "class=2&pick.3=on&first_day=2099-07-12", media: formMedia},
 
 	"POST /admin/bells/teachers": button("", "non_teaching=false&pick.2=on"),

@@ -304,3 +304,23 @@ func TestTickedPeopleLeaveTheSchoolAfterTheQuestionAboutPastDays(t *testing.T) {
 	s.wantPupilsOn(1, s.dateIn(-9))
 	wantParts(t, wordsOf(s.posted(path, form, http.StatusOK)), "None of the selected people can leave")
 }
+
+func TestTickedPeopleReturnToTheirClassAfterTheQuestionAboutPastDays(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	const path, picks = "/admin/people/returns", "pick.3=on&pick.4=on&pick.5=on"
+	leavers := "pick.3=on&pick.4=on&past_since=2026-01-01&last_day=" + s.dateIn(-10)
+	s.posted("/admin/people/leavers", leavers, http.StatusOK)
+	wantParts(t, s.page(adminID, "/admin/people?active=false"), `name="do" value="return"`)
+	wantParts(t, wordsOf(s.posted(selectionPath, "do=return&"+picks, http.StatusOK)), "Reactivate 2 people",
+		"Already active")
+	wantParts(t, s.posted(path, picks+"&since=soon", http.StatusBadRequest), "wrong-since", `name="pick.4"`)
+
+	form := "key=" + key1 + "&since=" + s.dateIn(-5) + "&" + picks
+	wantParts(t, s.posted(path, form, http.StatusOK), `name="past_since"`)
+	s.wantPupilsOn(1, s.dateIn(0))
+
+	wantParts(t, wordsOf(s.posted(path, form+"&past_since=2026-01-01", http.StatusOK)), "Reactivated 2 people")
+	s.wantPupilsOn(1, s.dateIn(-6))
+	s.wantPupilsOn(1, s.dateIn(-5), aniID, budiID)
+}
