@@ -13,6 +13,8 @@ type GroupList struct {
 	Inputs
 	List
 	Edit AdminGroup // values in the form for a new group
+	// Namesake is the class that already has the name in Edit; nil for none.
+	Namesake *AdminGroup
 	// Open reports whether the form for a new group is unfolded.
 	Open bool
 	// Query and Only filter the list by name and by kind of group.
@@ -79,6 +81,8 @@ type GroupPage struct {
 	List
 	Group AdminGroup // current values
 	Edit  AdminGroup // values in the edit form
+	// Namesake is the class that already has the name in Edit; nil for none.
+	Namesake *AdminGroup
 	// Date is set if the page shows the group's people on a chosen day, without forms. It is "" for the present people.
 	Date              string
 	Members, Teachers []Person
@@ -137,6 +141,12 @@ type ClassedPupil struct {
 // none, or several.
 type Match struct {
 	Line   string
-	People []Person
+	People []Matched
 	More   bool // there are more matches than these
+}
+
+// Matched is a person in a [Match].
+type Matched struct {
+	Person
+	Class string // "" for none
 }

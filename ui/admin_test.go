@@ -207,8 +207,10 @@ func adminPages() map[string]any {
 			Action: "/",
 			Picked: ui.Picked{People: people, Skipped: []ui.SkippedPerson{{Name: bad, Why: "left"}}, List: "/"},
 		},
-		"leavers": ui.LeaversPage{Action: "/", Picked: ui.Picked{People: people, List: "/"}},
-		"left":    ui.LeaversPage{Saved: at, Picked: ui.Picked{People: people, List: "/"}},
+		"leavers":  ui.LeaversPage{Action: "/", Picked: ui.Picked{People: people, List: "/"}},
+		"returns":  ui.ReturnsPage{Action: "/", Picked: ui.Picked{People: people, List: "/"}},
+		"returned": ui.ReturnsPage{Saved: at, Picked: ui.Picked{People: people, List: "/"}},
+		"left":     ui.LeaversPage{Saved: at, Picked: ui.Picked{People: people, List: "/"}},
 		"person": ui.PersonPage{
 			PersonDay: ui.PersonDay{Inputs: ui.Inputs{Form: done("person_added")}, Name: bad},
 			Person:    ani, Kind: "nis", Number: bad, CardURL: "/x", LinkURL: "/x",
@@ -287,7 +289,9 @@ func adminPages() map[string]any {
 		"bad admin group": ui.GroupPage{
 			Inputs: ui.Inputs{Form: wrongIn("edit", "")}, Group: ui.AdminGroup{ID: 1, Name: "X", Kind: "class"},
 			Edit: ui.AdminGroup{Name: bad}, Who: bad, As: "teacher",
-			Matches: []ui.Match{{Line: bad, People: people, More: true}, {Line: "x"}},
+			Matches: []ui.Match{
+				{Line: bad, People: []ui.Matched{{Person: people[0], Class: bad}}, More: true}, {Line: "x"},
+			},
 		},
 		"audit":         audit,
 		"no audit":      ui.Audit{},

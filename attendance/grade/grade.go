@@ -88,6 +88,13 @@ func Parse(name string) Class {
 	return Class{year, rest}
 }
 
+// Same reports whether two names are spellings of one class, such as VII A and 7a. Names without any letter or digit
+// must be equal.
+func Same(a, b string) bool {
+	class := Parse(a)
+	return a == b || class != Class{} && class == Parse(b)
+}
+
 // Fits reports whether search matches a class name, either as a substring or as another spelling, such as 7a for VII-A.
 func Fits(search, name string) bool {
 	return names.Find(names.Key(search), names.Key(name)) != names.None || key(search) == key(name)

@@ -3525,6 +3525,7 @@ paths:
       operationId: postGroups
       tags: [People]
       summary: Create a group
+      description: A class cannot take the name of another class, in any spelling, such as 7A for VII A.
       x-access: {admin: allowed}
       x-problems: [group_full, not_a_teacher, partly_done, unknown_group, unknown_user]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]

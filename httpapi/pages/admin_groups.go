@@ -101,9 +101,18 @@ func createGroup(r *request, in *form, d *ui.GroupList) (next, error) {
 	}
 	g, err := people.CreateGroup(r.Context(), r.Caller, in.key, change)
 	if err != nil {
+		d.Namesake = classWithName(err)
 		return nil, err
 	}
 	return done(groupPath(g.ID), "group_created").naming(details{group: g.ID}), nil
+}
+
+// classWithName returns the class whose name has caused a refusal, or nil for any other error.
+func classWithName(refusal error) *ui.AdminGroup {
+	if exists, ok := errors.AsType[people.ClassExistsError](refusal); ok {
+		return new(uiGroup(exists.Class))
+	}
+	return nil
 }
 
 // readGroupPage reads a group's page. The page has several forms, and one of them may just have been submitted.
@@ -203,6 +212,7 @@ func editGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 		return nil, err
 	}
 	_, err = people.ChangeGroup(r.Context(), r.Caller, in.keyFor("edit"), id, change)
+	d.Namesake = classWithName(err)
 	return done(groupPath(id), "group_changed").naming(details{group: id}), err
 }
 
@@ -433,7 +443,11 @@ func matchPeople(tx *access.Scope, picked []uint64, lines []string) (m matches, 
 		}
 		match := ui.Match{Line: line, More: more}
 		for _, u := range found {
-			match.People = append(match.People, uiPerson(labelledIfNumberless(tx, u)))
+			class, err := classOf(tx.ReadTx, u.ID)
+			if err != nil {
+				return m, err
+			}
+			match.People = append(match.People, ui.Matched{Person: uiPerson(labelledIfNumberless(tx, u)), Class: class})
 		}
 		m.unclear = append(m.unclear, match)
 		if len(found) == 0 {

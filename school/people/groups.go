@@ -244,8 +244,16 @@ func split(b attendance.PutGroup) (parts []attendance.PutGroup) {
 func CreateGroup(ctx context.Context, c *access.Caller, key string, change GroupChange) (will Group, err error) {
 	var b attendance.PutGroup
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		b, will, err = change.plan(s.ReadTx, attendance.Group{})
-		return err
+		if b, will, err = change.plan(s.ReadTx, attendance.Group{}); err != nil {
+			return err
+		}
+		// A retry finds the class that the first request has created.
+		for _, used := range []string{key, key + ".group"} {
+			if _, isRetry, err := s.Key(c.Principal(), used); err != nil || isRetry {
+				return err
+			}
+		}
+		return checkClassName(s.ReadTx, attendance.Group{}, will.Group)
 	}); err != nil {
 		return will, problem.NotDone(key, err)
 	}
@@ -284,8 +292,10 @@ func ChangeGroup(ctx context.Context, c *access.Caller, key string, id uint64, c
 		case err != nil:
 			return err
 		case !known:
-			b, will, err = change.plan(s.ReadTx, g)
-			return err
+			if b, will, err = change.plan(s.ReadTx, g); err != nil {
+				return err
+			}
+			return checkClassName(s.ReadTx, g, will.Group)
 		case before.Group.ID != id || !change.allows(before):
 			return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.KeyReused})
 		}

@@ -2,6 +2,7 @@ package people
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -199,6 +200,36 @@ func extensions(tx *store.ReadTx, u attendance.User, day attendance.Day) (joins 
 		}
 	}
 	return joins, nil
+}
+
+// leaveClassesAsStaff takes a pupil out of her classes from today on, if b makes her a member of the staff. It does
+// nothing if the state machine will refuse b.
+func leaveClassesAsStaff(ctx context.Context, c *access.Caller, key string, b attendance.PutUser) error {
+	if b.Role == 0 || b.Role == attendance.Student {
+		return nil
+	}
+
+	var joins []attendance.Join
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		u, err := s.User(b.UserID)
+		if err != nil || u.Role != attendance.Student || u.Erased || s.Taken(b.Apply(u)) != 0 {
+			return err
+		}
+		stays, err := staysOf(s.ReadTx, u.ID)
+		if err != nil {
+			return err
+		}
+		if joins, err = (Departure{User: u.ID, LastDay: s.Today() - 1}).joins(s); err != nil {
+			return err
+		}
+		joins = slices.DeleteFunc(joins, func(b attendance.Join) bool {
+			return !slices.ContainsFunc(stays, func(m Membership) bool { return m.ID == b.GroupID })
+		})
+		return nil
+	}); err != nil && !errors.Is(err, store.ErrNotFound) {
+		return problem.NotDone(key, err)
+	}
+	return joinAll(ctx, c, key, joins)
 }
 
 // checkNotLastAdmin returns the refusal that the departure of a user would get, if no other administrator stays.

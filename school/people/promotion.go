@@ -69,6 +69,17 @@ func ReadYearChange(s *access.Scope) (YearChange, error) {
 	return change, err
 }
 
+// LatestMoveUp returns the latest day on which a class of Recent moves up, or 0 if there is none. It ignores
+// graduations, which often precede the new school year.
+func (change YearChange) LatestMoveUp() (on attendance.Day) {
+	for _, p := range change.Recent {
+		if p.To != 0 {
+			on = max(on, p.On)
+		}
+	}
+	return on
+}
+
 // stillPromoted returns the users of a promotion who enter the next class, or who stay until their class graduates.
 // Unlike [store.ReadTx.ReturningUsers], it omits a pupil who was moved to a third class for the day of the promotion.
 func stillPromoted(tx *store.ReadTx, p attendance.Promotion) ([]uint64, error) {

@@ -228,7 +228,7 @@ func (p *People) CreateUser(ctx context.Context, c *access.Caller, key string, b
 }
 
 // ChangeUser changes a user and returns the user as stored by that change. A card or PIN that is sent back in its
-// masked form, such as ******7489, stays as it is.
+// masked form, such as ******7489, stays as it is. A pupil who gets another role leaves her classes.
 func ChangeUser(ctx context.Context, c *access.Caller, key string, b attendance.PutUser) (u attendance.User, err error) {
 	if err := c.Need(ctx, b.UserID); err != nil {
 		return u, err
@@ -247,6 +247,10 @@ func ChangeUser(ctx context.Context, c *access.Caller, key string, b attendance.
 		}
 	}
 
+	// The classes come first, because only the old role shows that a repeated request must still end them.
+	if err := leaveClassesAsStaff(ctx, c, key, b); err != nil {
+		return u, err
+	}
 	result, err := putUser(ctx, c, key, b)
 	if err != nil {
 		return u, err

@@ -87,7 +87,8 @@ func TestPromotionPageSaysThatPupilsStayed(t *testing.T) {
 	w := newThreeYears(t, "XI-1", "XII-1")
 	const path = "/admin/promotion"
 	wantAbsent(t, w.wantPage(w.get(adminID, path), http.StatusOK), `name="again"`)
-	w.wantDone(w.postForm(adminID, path, "to.1=2&on="+w.day(7)), path, "promoted")
+	rest := w.wantDone(w.postForm(adminID, path, "to.1=2&on="+w.day(7)), path, "promoted")
+	wantParts(t, rest, `name="on" type="date" required value="`+w.day(7)+`"`)
 
 	second := "to.2=3&on=" + w.day(8)
 	page := w.wantDone(w.postForm(adminID, path, second), path, "promoted_others")
