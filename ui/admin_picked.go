@@ -44,6 +44,7 @@ type LeaversPage struct {
 	// Saved is the last day that was stored. It is zero until the form is saved.
 	Saved          time.Time
 	AreDeactivated bool
+	Undo           Undo
 }
 
 // ReturnsPage asks for the day on which some people who have left come back, and then shows the result.

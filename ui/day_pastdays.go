@@ -62,4 +62,7 @@ type Leaving struct {
 	Planned     time.Time // the saved last day; zero for none
 	AbsentSince time.Time // first day of the person's present absence; zero for none
 	Former      []Choice  // groups that a deactivated person can rejoin
+
+	Undo    Undo      // takes back the latest departure
+	Entered time.Time // when that departure was entered
 }

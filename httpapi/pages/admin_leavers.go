@@ -3,6 +3,7 @@ package pages
 import (
 	"cmp"
 	"fmt"
+	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -18,6 +19,11 @@ import (
 
 // readLeaving fills in the form that deactivates a user, or activates the user again.
 func readLeaving(tx *access.Scope, u attendance.User, d *ui.PersonAccount) error {
+	var err error
+	if d.Leaving.Undo, d.Leaving.Entered, err = readDepartureUndo(tx, u.ID); err != nil {
+		return err
+	}
+
 	day := tx.Today()
 	if u.Active && u.LastDay != 0 {
 		day, d.Leaving.Planned = u.LastDay, u.LastDay.Time()
@@ -42,6 +48,17 @@ func readLeaving(tx *access.Scope, u attendance.User, d *ui.PersonAccount) error
 		d.Leaving.Former = append(d.Leaving.Former, ui.Choice{ID: g.ID, Name: g.Name, Picked: isPicked})
 	}
 	return nil
+}
+
+// readDepartureUndo returns the button that undoes the latest departure of a user, and when that was entered. Both are
+// zero if there is nothing to undo.
+func readDepartureUndo(tx *access.Scope, user uint64) (ui.Undo, time.Time, error) {
+	act, err := people.LatestDeparture(tx.ReadTx, user)
+	if err != nil || act.ID == 0 {
+		return ui.Undo{}, time.Time{}, err
+	}
+	button, err := undoButton(tx, act.ID, "person.leaves.undo")
+	return button, siteZone(tx.Params().Zone).local(act.At), err
 }
 
 // activateUser activates or deactivates a user, or cancels a planned last day.

@@ -45,8 +45,8 @@ func (all Departures) draft(s *access.Scope, d *classlist.Draft) error {
 	return nil
 }
 
-// DepartAll stores the departures, and returns who has left. It deactivates them as [Depart] does. After an error, the
-// same call continues with the people who are still active.
+// DepartAll stores the departures as one act, and returns who has left. It deactivates them as [Depart] does. After an
+// error, the same call continues with the people who are still active.
 func DepartAll(
 	ctx context.Context, c *access.Caller, key string, all Departures,
 ) (leavers Picked, areDeactivated bool, _ error) {
@@ -61,6 +61,7 @@ func DepartAll(
 		return Picked{}, false, problem.NotDone(key, err)
 	}
 
+	c.BeginAct(attendance.DepartureAct, key)
 	return leavers, areDeactivated, changeEach(ctx, c, leavers.IDs(), func(user uint64) error {
 		_, err := depart(ctx, c, fmt.Sprint(key, ".", user), Departure{User: user, LastDay: all.LastDay})
 		return err

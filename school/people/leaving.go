@@ -81,11 +81,12 @@ func (x Departure) draft(s *access.Scope, d *classlist.Draft) error {
 }
 
 // Depart stores a departure. If the last day is after today, the account ends by itself after that day. Otherwise
-// Depart deactivates it at once. After an error, a call with the same key continues.
+// Depart deactivates it at once. All its commands are one act. After an error, a call with the same key continues.
 func Depart(ctx context.Context, c *access.Caller, key string, x Departure) (isDeactivated bool, _ error) {
 	if err := CheckPast(ctx, c, key, x); err != nil {
 		return false, err
 	}
+	c.BeginAct(attendance.DepartureAct, key)
 	return depart(ctx, c, key, x)
 }
 
@@ -139,8 +140,23 @@ func depart(ctx context.Context, c *access.Caller, key string, x Departure) (isD
 	return err == nil, err
 }
 
-// CancelDeparture cancels the planned last day of a user, who stays in the groups that would have ended with it. After
-// an error, a call with the same key continues.
+// LatestDeparture returns the latest departure of a user of which an undo would still restore something for her. It
+// returns the zero Act if there is none.
+func LatestDeparture(tx *store.ReadTx, user uint64) (store.Act, error) {
+	act, err := tx.LatestActAbout(user, attendance.DepartureAct)
+	if err != nil || act.ID == 0 {
+		return store.Act{}, err
+	}
+	reverts, err := tx.PlanUndo(act)
+	if err != nil || !slices.ContainsFunc(reverts, func(x store.Revert) bool { return x.UserID == user && !x.Stays }) {
+		return store.Act{}, err
+	}
+	return act, nil
+}
+
+// CancelDeparture cancels the planned last day of a user, who stays in the groups that would have ended with it. Unlike
+// an undo, it serves one of several people who leave together, and a graduate. After an error, a call with the same key
+// continues.
 func CancelDeparture(ctx context.Context, c *access.Caller, key string, user uint64) error {
 	return setLastDay(ctx, c, key, user, 0)
 }

@@ -247,6 +247,9 @@ func ChangeUser(ctx context.Context, c *access.Caller, key string, b attendance.
 		}
 	}
 
+	if b.Active != nil && !*b.Active {
+		c.BeginAct(attendance.DepartureAct, key)
+	}
 	// The classes come first, because only the old role shows that a repeated request must still end them.
 	if err := leaveClassesAsStaff(ctx, c, key, b); err != nil {
 		return u, err
@@ -262,8 +265,9 @@ func ChangeUser(ctx context.Context, c *access.Caller, key string, b attendance.
 	return change.User, nil
 }
 
-// DeactivateUser keeps a user from signing in and checking in.
+// DeactivateUser keeps a user from signing in and checking in. It can be undone as a departure.
 func DeactivateUser(ctx context.Context, c *access.Caller, key string, id uint64) error {
+	c.BeginAct(attendance.DepartureAct, key)
 	return actOnUser(ctx, c, key, id, attendance.DeactivateUser{UserID: id})
 }
 
