@@ -235,12 +235,12 @@ func leaveClassesAsStaff(ctx context.Context, c *access.Caller, key string, b at
 		if err != nil {
 			return err
 		}
-		if joins, err = (Departure{User: u.ID, LastDay: s.Today() - 1}).joins(s); err != nil {
-			return err
+		for _, m := range stays {
+			isListed := slices.ContainsFunc(joins, func(b attendance.Join) bool { return b.GroupID == m.ID })
+			if m.Until > s.Today() && !isListed {
+				joins = append(joins, leaving(m.ID, u.ID, store.Member, s.Today()))
+			}
 		}
-		joins = slices.DeleteFunc(joins, func(b attendance.Join) bool {
-			return !slices.ContainsFunc(stays, func(m Membership) bool { return m.ID == b.GroupID })
-		})
 		return nil
 	}); err != nil && !errors.Is(err, store.ErrNotFound) {
 		return problem.NotDone(key, err)

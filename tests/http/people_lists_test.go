@@ -95,7 +95,7 @@ func TestChangesOfListsLeaveTheDayItsAttendanceCodes(t *testing.T) {
 		{"moved on the page", after(submit("/admin/people/3/class", "class=2&on=2026-11-24")), moved, 1},
 		{"moved by an import", after(imports("Ani,ani@sekolah.test,student,X-2\n", "")), moved, 1},
 		{"promoted", after(promote), moved, 1},
-		{"made a teacher", after(enter("PATCH /users/3", `{"role":"teacher"}`)), moved, 1},
+		{"made a teacher", after(enter("PATCH /users/3", `{"role":"teacher"}`)), left, 1},
 		{"class made a department", after(enter("PATCH /groups/1", `{"kind":"department"}`)), moved, 1},
 
 		{"moved since yesterday", after(join(2, `"since":"2026-11-23"`)), "?, late 55, ?", 2},
