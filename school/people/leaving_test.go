@@ -1,6 +1,8 @@
 package people_test
 
 import (
+	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -63,6 +65,44 @@ func TestInterruptedDepartureKeepsThePlannedLastDay(t *testing.T) {
 			s.T.Errorf("after the repetition, the user is %+v", u)
 		}
 	})
+}
+
+func TestUndoneDepartureRestoresHomeroomAndPlannedLastDay(t *testing.T) {
+	s := schooltest.New(t)
+	admin, sri := s.AddUser("Admin", attendance.Admin), s.AddUser("Sri", attendance.Teacher)
+	s.AddGroup("7A", attendance.Class, nil, sri)
+	s.AddGroup("Guru", attendance.Department, []uint64{sri})
+	read := func() (account string, departure store.Act) {
+		s.Must(s.State.View(func(tx *store.ReadTx) error {
+			p, err := tx.Person(sri)
+			s.Must(err)
+			account = fmt.Sprint(p.User.Active, p.User.LastDay, p.Inactive, p.Memberships)
+			departure, err = people.LatestDeparture(tx, sri)
+			return err
+		}))
+		return account, departure
+	}
+	s.At(schooltest.Monday+2, "10:00")
+
+	var earlier []string
+	for _, last := range []attendance.Day{s.Today() + 30, s.Today() - 1} {
+		account, _ := read()
+		earlier = append(earlier, account)
+		_, err := people.Depart(t.Context(), s.Caller(admin), last.String(), people.Departure{User: sri, LastDay: last})
+		s.Must(err)
+	}
+
+	s.At(schooltest.Monday+7, "10:00")
+	for _, want := range slices.Backward(earlier) {
+		_, departure := read()
+		s.Do(attendance.Undo{Seq: departure.ID})
+		if got, _ := read(); got != want {
+			t.Errorf("the account is %s, want %s", got, want)
+		}
+	}
+	if _, departure := read(); departure.ID != 0 {
+		t.Errorf("%+v is still offered", departure)
+	}
 }
 
 func readUser(s *schooltest.School, id uint64) (u attendance.User) {
