@@ -144,22 +144,47 @@ func (r *ReadTx) Batch(id uint64) (notes []attendance.Fact, err error) {
 		if id == 0 || row.ID-id >= attendance.MaxBatch {
 			break
 		}
-		f, err := r.Fact(attendance.NoteFact, row.ID)
+		f, batch, err := r.batchNote(row)
 		if err != nil {
 			return nil, err
 		}
-		if n, _ := f.Content.(attendance.Note); n.Batch != id {
-			continue
-		}
-		erased, err := r.IsErased(row.Subject)
-		if err != nil {
-			return nil, err
-		}
-		if !erased {
+		if batch == id {
 			notes = append(notes, f)
 		}
 	}
 	return notes, nil
+}
+
+// BatchesDuring returns the notes of batches that apply on a day in p, by the id of their batch; see [ReadTx.Batch].
+func (r *ReadTx) BatchesDuring(p attendance.DayRange) (map[uint64][]attendance.Fact, error) {
+	all := make(map[uint64][]attendance.Fact)
+	for row := range r.FactRows(attendance.NoteFact, 0) {
+		if row.Until <= p.Since {
+			continue
+		}
+		f, batch, err := r.batchNote(row)
+		if err != nil {
+			return nil, err
+		}
+		if batch != 0 && f.Days().Since < p.Until {
+			all[batch] = append(all[batch], f)
+		}
+	}
+	return all, nil
+}
+
+// batchNote returns the note of an index row, and the id of its batch. That id is 0 for a single note, and for the note
+// of an erased user.
+func (r *ReadTx) batchNote(row FactRow) (_ attendance.Fact, batch uint64, _ error) {
+	f, err := r.Fact(attendance.NoteFact, row.ID)
+	n, _ := f.Content.(attendance.Note)
+	if err != nil || n.Batch == 0 {
+		return f, 0, err
+	}
+	if erased, err := r.IsErased(row.Subject); err != nil || erased {
+		return f, 0, err
+	}
+	return f, n.Batch, nil
 }
 
 // RollCalls returns a group's roll calls during p, sorted by day.

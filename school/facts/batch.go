@@ -47,6 +47,43 @@ func FindBatch(s *access.Scope, id uint64) (Batch, error) {
 	if err != nil || len(all) == 0 {
 		return Batch{}, cmp.Or(err, fmt.Errorf("batch %d: %w", id, store.ErrNotFound))
 	}
+	return shownBatch(s, all)
+}
+
+// ListBatches returns the batches with leave on one of the given days, as [FindBatch] does, the latest first. If group
+// is not 0, it returns only those that include one of the group's members.
+func ListBatches(s *access.Scope, days attendance.DayRange, group uint64) ([]Batch, error) {
+	s.MarkChecked() // An empty list also counts as checked.
+	byBatch, err := s.BatchesDuring(days)
+	if err != nil {
+		return nil, err
+	}
+	people, err := s.PeopleDuring(group, days)
+	if err != nil {
+		return nil, err
+	}
+	isWanted := func(f attendance.Fact) bool { return group == 0 || slices.Contains(people[store.Member], f.Subject()) }
+
+	var all []Batch
+	for _, notes := range byBatch {
+		if !slices.ContainsFunc(notes, isWanted) {
+			continue
+		}
+		switch b, err := shownBatch(s, notes); {
+		case err == nil:
+			all = append(all, b)
+		case !problem.IsCode(err, problem.CodeForbidden):
+			return nil, err
+		}
+	}
+	slices.SortFunc(all, func(a, b Batch) int {
+		return cmp.Or(cmp.Compare(b.Note.First, a.Note.First), cmp.Compare(b.ID, a.ID))
+	})
+	return all, nil
+}
+
+// shownBatch returns the batch of the given notes as the caller may see it, or a problem if she may see none of them.
+func shownBatch(s *access.Scope, all []attendance.Fact) (_ Batch, err error) {
 	var visible []attendance.Fact
 	for _, f := range all {
 		switch err = CheckView(s, f); {
