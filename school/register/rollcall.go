@@ -55,6 +55,7 @@ type RollCall struct {
 	Sessions int                     // the number of sessions on that day
 	Rows     []Row                   // by name
 	IsTaken  bool
+	Seq      uint64   // of the event of the last save; 0 unless IsTaken
 	IsOver   bool     // the session has ended for all members
 	Obstacle Obstacle // why the caller cannot save it; "" for none
 
@@ -214,6 +215,7 @@ func ReadRollCall(s *access.Scope, group uint64, day attendance.Day, number uint
 		return r, err
 	}
 	r.stored, r.IsTaken = stored.Content.(attendance.RollCall)
+	r.Seq = stored.Seq
 
 	club, err := s.Club(group, day)
 	if err != nil {
