@@ -256,6 +256,7 @@ func (q *Queue) record(
 	body.Recorded = true
 	command := req.Command
 	command.Body = body
+	command.Act = attendance.ActName{} // The outbox must stay readable after a rollback to a release without acts.
 	outcome, isDecided, err := q.cfg.Node.Answered(command)
 	if err != nil {
 		return Answer{}, err

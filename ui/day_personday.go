@@ -6,9 +6,8 @@ import (
 	"time"
 )
 
-// PersonDay shows one person's attendance on one day, with its notes (entries of leave or sickness) and the corrections
-// that staff have made. A day has one or two sessions, such as the morning and the afternoon. Each session gets an
-// attendance code, such as present or late.
+// PersonDay shows one person's attendance on one day, and what happened on it. A day has one or two sessions, such as
+// the morning and the afternoon. Each session gets an attendance code, such as present or late.
 type PersonDay struct {
 	Inputs
 	Subject
@@ -17,16 +16,14 @@ type PersonDay struct {
 	// Marks contains the person's attendance in each session. The field Name of each item contains the session's
 	// number.
 	Marks        []Member
-	IsHomeUntold bool       // the message that the pupil was sent home ill has failed
-	Sightings    []Sighting // in the order of the day
-	Notes        []Note
-	Corrections  []Correction // latest first
+	IsHomeUntold bool        // the message that the pupil was sent home ill has failed
+	Happenings   []Happening // in the order of time
+	OtherNotes   []Note      // leave on the month's other days, and requests for any other day
 	// Fixes has a correction form for each session. It is empty if the user may not correct the day.
 	Fixes    []FixForm
 	Month    *Month   // nil if the user may see only this day
 	Semester Semester // zero if Month is nil
 
-	Lessons []PupilLesson
 	// Skipped lists the lessons that the pupil has skipped in the semester, the latest first.
 	Skipped []PupilLesson
 
@@ -49,6 +46,19 @@ func (d PersonDay) IsFixOpen() bool {
 	return slices.ContainsFunc(d.Fixes, func(f FixForm) bool { return f.Open })
 }
 
+// Notes returns the notes that apply now: those of the day, and then the others.
+func (d PersonDay) Notes() (all []*Note) {
+	for _, h := range d.Happenings {
+		if h.Note != nil && h.End == nil && !h.IsEdited {
+			all = append(all, h.Note)
+		}
+	}
+	for i := range d.OtherNotes {
+		all = append(all, &d.OtherNotes[i])
+	}
+	return all
+}
+
 // LeaveButtons returns the links that open the dialog for leave.
 func (d PersonDay) LeaveButtons() LeaveButtons { return LeaveButtons{Path: d.Back, Return: d.Return} }
 
@@ -64,29 +74,6 @@ type Semester struct {
 	Sheet     string // URL of the sheet to print; "" on the pupil's own page, and for staff
 }
 
-// Sighting is an observation: a roll call or a lesson has marked the person present or absent.
-type Sighting struct {
-	Seen
-	// Afterwards reports whether the observation was entered later. Its time is then the end of the lesson or the
-	// session.
-	Afterwards bool
-}
-
-// Correction is a change of the times or the attendance code of a session.
-type Correction struct {
-	ID      uint64
-	Session uint8
-	In, Out Override
-	Code    Code // "" lets the times determine the code
-	// Discards lists the check-ins that no longer count.
-	Discards []Discard
-	// Clears names the parts of earlier corrections that this one undoes: "in", "out", "code" or "discards".
-	Clears []string
-	Reason string
-
-	MayDelete bool
-}
-
 // FixForm is the form that corrects one session.
 type FixForm struct {
 	Inputs
@@ -97,6 +84,15 @@ type FixForm struct {
 	TimesOnly bool
 	// CheckIns lists the session's check-ins, which the correction may discard.
 	CheckIns []Discard
+}
+
+// Codes returns the attendance codes that the form offers.
+func (FixForm) Codes() []Code { return []Code{Present, Late, Sick, Excused, OnDuty, Absent} }
+
+// ShowsTimes reports whether the times are unfolded: they are all that the form has, or they contain an entry.
+func (f FixForm) ShowsTimes() bool {
+	isPicked := slices.ContainsFunc(f.CheckIns, func(d Discard) bool { return d.Picked })
+	return f.TimesOnly || isPicked || f.Values.Get("in") != "" || f.Values.Get("out") != ""
 }
 
 // FixField is a field on a person's day, with an id that is unique among the page's forms.
@@ -116,11 +112,4 @@ type Discard struct {
 	Name, Kind string
 	At         time.Time // zero for all check-ins of the kind
 	Picked     bool
-}
-
-// Override is a corrected time. The zero value keeps the recorded one.
-type Override struct {
-	// Discards reports whether the correction removes the recorded time, so that the session has none.
-	Discards bool
-	At       *time.Time
 }

@@ -46,6 +46,8 @@ type Pupil struct {
 	MayReturn   bool // the row offers to record that the person is back
 
 	ArrivesIn uint64 // the group whose roll call can record the person's arrival; 0 for none
+
+	Undo Undo // takes back the check-in that staff have just entered
 }
 
 // WithoutButtons returns the row without its buttons. If the pupil was sent home, the buttons for undoing that and for

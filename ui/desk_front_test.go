@@ -131,8 +131,13 @@ func deskPages() map[string]any {
 		"arrival":      ui.LateSlip{Member: ui.Member{Name: bad}, Arrives: true, May: true, Missing: &pupils[1]},
 		"no late slip": ui.LateSlip{Member: ui.Member{Name: bad}},
 		"day": ui.PersonPage{Person: ui.Person{Role: "student"}, PersonDay: ui.PersonDay{
-			Inputs: inputs, Name: bad, Class: bad, Marks: []ui.Member{late, late}, Notes: notes, Month: month,
-			Corrections: []ui.Correction{{In: ui.Override{At: &at}, Out: ui.Override{Discards: true}, Code: ui.Late, Reason: bad}},
+			Inputs: inputs, Name: bad, Class: bad, Marks: []ui.Member{late, late}, OtherNotes: notes, Month: month,
+			Happenings: []ui.Happening{
+				{Stamp: ui.Stamp{At: at, IsOtherDay: true, By: bad, IsAtDesk: true}, Note: &notes[0], IsEdited: true},
+				{CheckIn: &ui.DayCheckIn{Kind: "in", IsByHand: true}, End: &ui.Stamp{By: bad}, Undo: ui.Undo{Seq: 1}},
+				{Sighting: &ui.Sighting{Seen: ui.Seen{Group: bad, Subject: bad, Periods: bad}, Code: ui.Absent}},
+				{Correction: &ui.Correction{In: ui.Override{At: &at}, From: ui.Late, To: ui.Present, Reason: bad}},
+			},
 			Fixes: []ui.FixForm{
 				{Session: 1, CheckIns: []ui.Discard{{Name: bad, Kind: "in", At: at}, {Kind: "out"}}},
 			},

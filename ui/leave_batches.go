@@ -8,6 +8,18 @@ type BatchRow struct {
 	People int
 }
 
+// EnteredBatches lists the batches that end on the day Since or later, the latest first.
+type EnteredBatches struct {
+	Since time.Time
+	Rows  []EnteredBatch
+}
+
+// EnteredBatch is a batch in that list.
+type EnteredBatch struct {
+	BatchRow
+	Undo Undo
+}
+
 // NewBatch is the form that enters the same leave for many people.
 type NewBatch struct {
 	Inputs
@@ -19,6 +31,8 @@ type NewBatch struct {
 	// desk duty.
 	OnlyToday bool
 	HasOthers bool // the user has more groups than Class
+
+	Entered EnteredBatches
 }
 
 // FirstDay returns the day in the field first, which is hidden if OnlyToday is set. It is zero if the field is invalid.

@@ -12,6 +12,9 @@ type Form struct {
 	Problem string   // error code of the last attempt; "" for none
 	Wrong   []string // names of the invalid fields
 
+	// Undo takes back the action that has just succeeded. It may be zero.
+	Undo Undo
+
 	// PhotoPath is the path of the page that adds the photo of a letter, such as a doctor's, to the leave that was just
 	// saved. It may be "".
 	PhotoPath string

@@ -20,6 +20,7 @@ type RollCall struct {
 	// Nights contains the session if it is in progress but belongs to another day, as a night shift does at 02:00.
 	Nights  []Night
 	IsTaken bool
+	Undo    Undo // takes back all saves of the roll call
 	// Meeting is the URL of the form that a club uses instead, or "".
 	Meeting string
 

@@ -292,7 +292,7 @@ const (
 	maxDutyRows    = 5
 )
 
-// recentFor is how long the row of a member who was just excused stays visible, so that the teacher can undo that.
+// recentFor is how long a list offers to undo what was just entered. For that, an excused member keeps her row.
 const recentFor attendance.Millis = 15 * 60_000
 
 // addOwnClass adds a group with its missing members, longest absence first. These rules apply:

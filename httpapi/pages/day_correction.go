@@ -20,41 +20,6 @@ import (
 // fields that differ from those are saved. So if one teacher corrects the arrival while another has the form open to
 // correct the departure, both changes take effect.
 
-// corrections returns the day's corrections, the latest first.
-func (p personDay) corrections(tx *access.Scope) (all []ui.Correction) {
-	entered := slices.Clone(p.facts.Entered)
-	after := func(f attendance.Fact) uint64 {
-		c, _ := f.Content.(attendance.Correction)
-		return c.After
-	}
-	slices.SortStableFunc(entered, func(a, b attendance.Fact) int { return cmp.Compare(after(a), after(b)) })
-	for _, f := range slices.Backward(entered) {
-		c, ok := facts.Shown(tx, f).Content.(attendance.Correction)
-		if !ok || c.Day != p.day {
-			continue
-		}
-		row := ui.Correction{
-			ID: f.ID, Session: c.Session, In: uiOverride(c, c.In), Out: uiOverride(c, c.Out),
-			Code: ui.Code(c.Code.String()), Clears: c.Clears.Names(), Reason: c.Reason,
-			MayDelete: facts.MayChange(tx, c, nil),
-		}
-		for _, d := range c.Discards {
-			row.Discards = append(row.Discards, p.discardBox(d))
-		}
-		all = append(all, row)
-	}
-	return all
-}
-
-// uiOverride returns a corrected arrival or departure for display. NoTime in o discards check-ins. A partial
-// correction, which changes only the parts that it sets, lists those check-ins in c.Discards, so the result omits them.
-func uiOverride(c attendance.Correction, o attendance.Override) ui.Override {
-	if !o.Set || o.At == attendance.NoTime {
-		return ui.Override{Discards: o.Set && !c.IsPartial()}
-	}
-	return ui.Override{At: new(wallTime(o.At))}
-}
-
 // fixForms returns a form for each session that the caller may correct. sent contains the values of a refused form.
 // Staff times count on a timesheet, so they can be corrected even on a day without an attendance code.
 func (p personDay) fixForms(tx *access.Scope, sent ui.Inputs) (all []ui.FixForm) {
@@ -145,8 +110,10 @@ func correct(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	}); err != nil {
 		return nil, err
 	}
-	_, err := facts.Replace(r.Context(), r.Caller, in.keyFor("correct"), 0, c)
-	return in.orReturn("correction_saved", done(dayPath, "correction_saved")).naming(correctionDetails(c)), err
+	key := in.keyFor("correct")
+	_, err := facts.Replace(r.Context(), r.Caller, key, 0, c)
+	then := in.orReturn("correction_saved", done(dayPath, "correction_saved"))
+	return then.naming(correctionDetails(c)).undoable(key), err
 }
 
 // correctionDetails returns the person, the day, and the code and the times that a correction sets.
@@ -161,16 +128,6 @@ func correctionDetails(c attendance.Correction) details {
 		}
 	}
 	return d
-}
-
-// deleteCorrection deletes one of the corrections that the page of a day lists.
-func deleteCorrection(r *request, in *form, d *ui.PersonPage) (next, error) {
-	_, day, err := pathDay(r)
-	if err != nil {
-		return nil, err
-	}
-	then := done(dayPath, "correction_deleted").naming(details{days: day.Only()})
-	return deleteFact(page[ui.PersonPage]{}, attendance.CorrectionFact, then)(r, in, d)
 }
 
 // correctedParts maps each form field to the part of a correction that it shows.

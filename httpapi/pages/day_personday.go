@@ -118,22 +118,6 @@ func (p personDay) lateSession() (session uint8) {
 	return session
 }
 
-// readSightings reads when roll calls and lessons marked the person present or absent on the day.
-func (p personDay) readSightings(tx *access.Scope, d *ui.PersonDay) error {
-	for _, o := range p.facts.Observations {
-		// Saw is 0 if a roll call was taken, but recorded nothing about this person.
-		if o.Day != p.day || o.Saw == 0 {
-			continue
-		}
-		seen, err := register.ReadSeen(tx.ReadTx, o.Observation)
-		if err != nil {
-			return err
-		}
-		d.Sightings = append(d.Sightings, ui.Sighting{Seen: uiSeen(tx, seen), Afterwards: o.Afterwards})
-	}
-	return nil
-}
-
 // isAtSchool reports whether a person has come to the day's last session, has not checked out, and has no leave.
 func isAtSchool(marks []attendance.Mark) bool {
 	if len(marks) == 0 {
@@ -158,9 +142,14 @@ func mayBeInside(marks []attendance.Mark) bool {
 // fill reads the attendance on a person's page, with the forms that the caller may send. leave is the attendance code
 // for which to open the leave form, or "".
 func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err error) {
-	if err := cmp.Or(p.readLessons(tx, d), p.readSightings(tx, d)); err != nil {
+	taught, err := p.readLessons(tx)
+	if err != nil {
 		return err
 	}
+	if d.Happenings, err = p.readHappenings(tx, taught); err != nil {
+		return err
+	}
+
 	user := p.user.ID
 	d.Subject, d.Name = p.subject(), tx.NameInClass(user, p.user.Name)
 	d.Class, d.Day = p.class, p.day.Time()
@@ -180,7 +169,7 @@ func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err er
 		}
 	}
 	// Offer the forms that the caller may send. If the day is too old to correct, show the limit instead.
-	d.Corrections, d.IsLate = p.corrections(tx), p.lateSession() != 0
+	d.IsLate = p.lateSession() != 0
 	d.MayExcuse = p.mayEnterLeave(tx)
 	forms := newLeaveForms(&d.Inputs)
 	d.Fixes = p.fixForms(tx, d.Inputs)
@@ -205,13 +194,15 @@ func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err er
 	if d.Month == nil {
 		days = p.day.Only()
 	}
-	if d.Notes, err = uiNotes(tx, user, days, d.Back); err != nil {
+	if d.OtherNotes, err = uiNotes(tx, user, days, d.Back); err != nil {
 		return err
 	}
+	isOfDay := func(n ui.Note) bool { return !d.Day.Before(n.First) && !d.Day.After(n.Last) }
+	d.OtherNotes = slices.DeleteFunc(d.OtherNotes, isOfDay)
 	// After a note was saved, the success message warns if some of its days cannot count.
-	for _, note := range d.Notes {
-		if !d.Day.Before(note.First) && !d.Day.After(note.Last) {
-			d.Form.Done = savedAs(d.Form.Done, note)
+	for _, note := range d.Notes() {
+		if isOfDay(*note) {
+			d.Form.Done = savedAs(d.Form.Done, *note)
 		}
 	}
 	if err := cmp.Or(p.readSkippedInSemester(tx, d), p.readSemester(tx, d), forms.addEnds(tx, d)); err != nil {

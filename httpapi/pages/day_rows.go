@@ -190,6 +190,16 @@ func listedNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, erro
 	return note, err
 }
 
+// noteWithLetter is like listedNote, and also offers to add the photo of a letter.
+func noteWithLetter(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
+	note, err := listedNote(tx, f, back)
+	if err != nil {
+		return note, err
+	}
+	note.Letter, err = readLetter(tx, f)
+	return note, err
+}
+
 // isOfPresent reports whether a time lies on today's date, or on the date on which the user's current night session
 // began.
 func isOfPresent(tx *access.Scope, user uint64, at attendance.Millis) (bool, error) {
@@ -215,11 +225,8 @@ func uiNotes(tx *access.Scope, user uint64, days attendance.DayRange, back strin
 		if !isNote || !isListed || !facts.Sees(tx, f) {
 			continue
 		}
-		note, err := listedNote(tx, f, back)
+		note, err := noteWithLetter(tx, f, back)
 		if err != nil {
-			return nil, err
-		}
-		if note.Letter, err = readLetter(tx, f); err != nil {
 			return nil, err
 		}
 		notes = append(notes, note)
@@ -304,7 +311,7 @@ func (s *Site) checkInByHand(r *request, in *form, _ *noData) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return afterButton(back, what).naming(details{user: user, at: attendance.MillisOf(r.Began)}), nil
+	return afterButton(back, what).naming(details{user: user, at: attendance.MillisOf(r.Began)}).undoable(in.key), nil
 }
 
 // refuseOtherDay refuses a check-in from a page that shows another day, as a page does that was left open overnight.

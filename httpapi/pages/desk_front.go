@@ -176,7 +176,26 @@ func (b rows) foundRow(m register.Member) (ui.Pupil, error) {
 		p.MaySendHome = m.Arrived() && m.Role == attendance.Student && m.Session.Number != 0 &&
 			mayExcuse(b.tx, m.ID, m.Session.Day)
 	}
-	return p, nil
+	p.Undo, err = b.undoCheckIn(m)
+	return p, err
+}
+
+// undoCheckIn returns the button that undoes a member's last check-in, if staff have just entered it.
+func (b rows) undoCheckIn(m register.Member) (ui.Undo, error) {
+	at := b.where(m).Since
+	if b.tx.Now()-at >= recentFor {
+		return ui.Undo{}, nil
+	}
+	person, err := register.ReadPerson(b.tx, m.ID, b.day.Only())
+	if err != nil {
+		return ui.Undo{}, err
+	}
+	for _, x := range person.Facts.Records {
+		if x.At == at {
+			return entryUndo(b.tx, x.Seq)
+		}
+	}
+	return ui.Undo{}, nil
 }
 
 // readInside reads the evacuation list. It includes the check-ins that wait on this node.

@@ -32,7 +32,7 @@ func (s *Site) readLateSlip(r *request, d *ui.LateSlip) error {
 			return err
 		}
 		d.Subject, d.Class, d.Day = p.subject(), p.class, p.day.Time()
-		d.Name = p.user.Name
+		d.Name, d.Form.Undo.Return = p.user.Name, cmp.Or(d.Return, d.Back)
 		if err := s.readArrival(tx, p, d); err != nil {
 			return err
 		}
@@ -135,7 +135,9 @@ func (s *Site) arrive(r *request, in *form, d *ui.LateSlip) (next, error) {
 		return nil, err
 	}
 
-	what, err := s.recordByHand(r, in.keyFor("arrival"), user, attendance.In)
+	key := in.keyFor("arrival")
+	r.BeginAct(attendance.EntryAct, key) // One undo takes back the arrival and its reason.
+	what, err := s.recordByHand(r, key, user, attendance.In)
 	if err != nil && !errors.Is(err, errDuplicate) { // The pupil may have found the card meanwhile.
 		return nil, err
 	}
@@ -143,6 +145,13 @@ func (s *Site) arrive(r *request, in *form, d *ui.LateSlip) (next, error) {
 	if err != nil { // The earlier check-in counts, with its own time.
 		arrival = details{user: user, days: day.Only()}
 	}
+	then, err := afterArrival(r, in, d, what, arrival)
+	return then.undoable(key), err
+}
+
+// afterArrival stores the reason of an arrival if the pupil is late, and returns the next step. what is the key of the
+// check-in's success message.
+func afterArrival(r *request, in *form, d *ui.LateSlip, what string, arrival details) (next, error) {
 	// The check-in is queued or needs a review, so it is not yet known to be late. There is no slip, and no reason is
 	// saved.
 	if what == "received" {
@@ -159,7 +168,7 @@ func (s *Site) arrive(r *request, in *form, d *ui.LateSlip) (next, error) {
 	// reason would otherwise be attached to an earlier session of the day.
 	var members []register.Member
 	if _, err := r.Read(access.Strong, func(tx *access.Scope) (err error) {
-		members, err = register.ReadMembers(tx, []uint64{user})
+		members, err = register.ReadMembers(tx, []uint64{arrival.user})
 		return err
 	}); err != nil {
 		return nil, err

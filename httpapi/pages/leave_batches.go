@@ -115,8 +115,35 @@ func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 		if d.Values == nil {
 			d.Values = url.Values{"first": {day.String()}}
 		}
-		return nil
+		return readEnteredBatches(tx, id, &d.Entered)
 	})
+}
+
+// readEnteredBatches lists the batches of a group, or of all groups for 0. The list begins with last month, whose
+// report may still be open.
+func readEnteredBatches(tx *access.Scope, group uint64, d *ui.EnteredBatches) error {
+	since := (tx.Today().Month().Since - 1).Month().Since
+	all, err := facts.ListBatches(tx, since.Onwards(), group)
+	if err != nil {
+		return err
+	}
+
+	d.Since = since.Time()
+	for _, b := range all {
+		row := ui.EnteredBatch{BatchRow: ui.BatchRow{Note: sharedNoteOf(tx, b), People: len(b.Notes)}}
+		if row.Undo, err = undoButton(tx, b.Seq, ""); err != nil {
+			return err
+		}
+		d.Rows = append(d.Rows, row)
+	}
+	return nil
+}
+
+// sharedNoteOf returns the leave that all people of a batch have.
+func sharedNoteOf(tx *access.Scope, b facts.Batch) ui.Note {
+	note := plainNote(tx, attendance.Fact{Seq: b.Seq, Content: b.Note})
+	note.Batch = b.ID
+	return note
 }
 
 // teacherBoxes returns a box for each teacher of a group whose leave the caller may enter. A teacher who accompanies a
@@ -187,7 +214,7 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 		if d.Values == nil {
 			d.Values = url.Values{"first": {tx.Today().String()}}
 		}
-		return nil
+		return readEnteredBatches(tx, 0, &d.Entered)
 	})
 }
 
@@ -244,7 +271,7 @@ func addBatch(r *request, in *form, _ *ui.NewBatch) (next, error) {
 	}
 	saved := batchDetails(batch)
 	saved.groups = groups
-	return done(batchAt(batch.ID), "batch_saved").naming(saved), nil
+	return done(batchAt(batch.ID), "batch_saved").naming(saved).undoable(in.key), nil
 }
 
 // changeBatch changes the batch in the path. If the form has the field state, it withdraws or approves the batch.
@@ -290,6 +317,7 @@ func readBatch(r *request, d *ui.Batch) error {
 		return err
 	}
 	lists := r.readLongLists(batchAt(id))
+	d.Form.Undo.Return = batchesPath // The undo deletes the batch, and with it this page.
 	return r.readState(func(tx *access.Scope) error {
 		b, err := facts.FindBatch(tx, id)
 		if errors.Is(err, store.ErrNotFound) && d.Form.Done != "" { // the last person was taken out
@@ -306,8 +334,7 @@ func readBatch(r *request, d *ui.Batch) error {
 // readBatchForms reads the note of a batch, and what the caller may do with it as a whole.
 func readBatchForms(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 	n := b.Note
-	d.Note = plainNote(tx, attendance.Fact{Seq: b.Seq, Content: n})
-	d.Note.Batch = b.ID
+	d.Note = sharedNoteOf(tx, b)
 	if !d.Values.Has("first") {
 		d.Values = url.Values{
 			"code": {n.Code.String()}, "first": {n.First.String()}, "last": {n.Last.String()},

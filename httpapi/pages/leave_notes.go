@@ -67,7 +67,7 @@ func sendHomeButton(r *request, in *form, _ *noData) (next, error) {
 		return nil, err
 	}
 	_, err = enterDeparture(r, in.key, user, attendance.SentHome, in.fact("first"))
-	return afterButton(back, "note_saved").naming(details{key: in.key}), err
+	return afterButton(back, "note_saved").naming(details{key: in.key}).undoable(in.key), err
 }
 
 // excuse stores the approved notes from the leave sheet on a person's page, and redirects to their first day.
@@ -81,11 +81,13 @@ func excuse(r *request, in *form, _ *ui.PersonPage) (next, error) {
 		in.values.Del("first")
 		in.values.Del("last")
 	}
+	r.BeginAct(attendance.EntryAct, in.key) // Each run of days is a note of its own.
 	saved, err := createLeave(r, in, user, attendance.Approved)
 	if err != nil {
 		return nil, err
 	}
-	return in.orReturn("note_saved", done(dayOf(user, saved.days.Since), "note_saved")).naming(saved), nil
+	then := in.orReturn("note_saved", done(dayOf(user, saved.days.Since), "note_saved"))
+	return then.naming(saved).undoable(in.keyFor("note")), nil
 }
 
 // depart stores a departure: the person is sent home ill, or leaves with a permit. For a permit, it redirects to the
@@ -105,7 +107,8 @@ func depart(r *request, in *form, _ *ui.PersonPage) (next, error) {
 		fields["code"] = code
 	}
 
-	f, err := enterDeparture(r, in.keyFor(reason.String()), user, reason, fields)
+	key := in.keyFor(reason.String())
+	f, err := enterDeparture(r, key, user, reason, fields)
 	if err != nil {
 		return nil, err
 	}
@@ -114,7 +117,7 @@ func depart(r *request, in *form, _ *ui.PersonPage) (next, error) {
 		to = fmt.Sprintf("/notes/%d/slip", f.ID)
 	}
 	note, _ := f.Content.(attendance.Note)
-	return done(to, "note_saved").naming(noteDetails(note)), nil
+	return done(to, "note_saved").naming(noteDetails(note)).undoable(key), nil
 }
 
 // moveEnd sets the last day or the time until which a note applies.
@@ -237,17 +240,17 @@ func (p personDay) mayHaveDeparted(tx *access.Scope) bool {
 
 // addEnds adds the forms that move the ends of the notes on a person's day.
 func (all leaveForms) addEnds(tx *access.Scope, d *ui.PersonDay) error {
-	for i, note := range d.Notes {
+	for _, note := range d.Notes() {
 		f, err := tx.Fact(attendance.NoteFact, note.ID)
 		if err != nil {
 			return err
 		}
 		n, _ := f.Content.(attendance.Note)
-		d.Notes[i].MayPrint = n.Reason.IsDeparture() && n.State == attendance.Approved
-		d.Notes[i].MayOpenBatch = n.Batch != 0
+		note.MayPrint = n.Reason.IsDeparture() && n.State == attendance.Approved
+		note.MayOpenBatch = n.Batch != 0
 		if values := movableEnd(tx, n); len(values) > 0 {
 			form := all.form(fmt.Sprint("end-", note.ID), values)
-			d.Notes[i].End = &ui.NoteEnd{LeaveForm: form, Action: d.Back + "/notes/end"}
+			note.End = &ui.NoteEnd{LeaveForm: form, Action: d.Back + "/notes/end"}
 		}
 	}
 	return nil
@@ -297,6 +300,7 @@ func readPermit(r *request, d *ui.PermitSlip) error {
 		d.Note, d.Valid = plainNote(tx, f), n.Reason.IsDeparture() && n.State == attendance.Approved
 		d.Name = person.User.Name
 		d.Day, d.Back = n.First.Time(), dayOf(n.UserID, n.First)
+		d.Form.Undo.Return = d.Back
 		d.Class, err = classOn(tx, person.Facts, n.First)
 		return err
 	})

@@ -52,15 +52,15 @@ func readSkipped(tx *access.Scope, user uint64, days attendance.DayRange) ([]ui.
 	return pupilLessons(tx, skipped)
 }
 
-// readLessons reads the lessons of a pupil's day, and flags each session (block of school hours) in which the pupil has
-// skipped a lesson.
-func (p *personDay) readLessons(tx *access.Scope, d *ui.PersonDay) error {
+// readLessons returns the lessons of a pupil's day, and flags each session (block of school hours) in which the pupil
+// has skipped a lesson.
+func (p *personDay) readLessons(tx *access.Scope) ([]lessons.Marked, error) {
 	if !tx.HasLessons() || p.user.Role != attendance.Student {
-		return nil
+		return nil, nil
 	}
 	all, err := lessons.OfPupil(tx, p.user.ID, p.day.Only())
 	if err != nil {
-		return err
+		return nil, err
 	}
 
 	for _, m := range all {
@@ -71,8 +71,7 @@ func (p *personDay) readLessons(tx *access.Scope, d *ui.PersonDay) error {
 			p.marks[i] = in.Flag(p.marks[i])
 		}
 	}
-	d.Lessons, err = pupilLessons(tx, all)
-	return err
+	return all, nil
 }
 
 // readSkippedInSemester reads the lessons that a pupil has skipped in the semester of the day. It returns none for a

@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -59,6 +61,15 @@ func (then next) naming(d details) next {
 	}
 }
 
+// undoable adds the button "Undo" to the success message of the step then, which must come from [next.naming]. The
+// button undoes the act of the caller's command with the given idempotency key.
+func (then next) undoable(key string) next {
+	return func(r *request) error {
+		r.undoKey = key
+		return then(r)
+	}
+}
+
 // sendDetails stores the details of the success message what in the browser. The form has succeeded, so an error only
 // shortens the message.
 func (r *request) sendDetails(what string) {
@@ -66,8 +77,12 @@ func (r *request) sendDetails(what string) {
 		return
 	}
 	var text string
+	var decision uint64
 	_, err := r.site.Node.Read(r.Context(), r.latest(), func(tx *store.ReadTx) (err error) {
-		if err := r.details.addDecision(tx, r.Principal()); err != nil {
+		if decision, err = decisionUnder(tx, r, r.undoKey); err != nil {
+			return err
+		}
+		if err := r.details.addDecision(tx, r); err != nil {
 			return err
 		}
 		text, err = r.details.text(tx, langOf(r.Request))
@@ -81,25 +96,43 @@ func (r *request) sendDetails(what string) {
 	if len(text) > maxDetails {
 		text = strings.ToValidUTF8(text[:maxDetails], "") + "…"
 	}
-	value := base64.RawURLEncoding.EncodeToString([]byte(r.detailsPrefix(what, r.Trace().Index) + text))
+	value := base64.RawURLEncoding.EncodeToString(
+		fmt.Appendf(nil, "%s%d\n%s", r.detailsPrefix(what, r.Trace().Index), decision, text))
 	r.SetCookie(http.Cookie{Name: detailsCookie, Value: value, Path: "/", MaxAge: detailsSeconds})
 }
 
-// receivedDetails returns the details of the success message what, or "" if the browser has none for it.
-func (r *request) receivedDetails(what string) string {
+// readDetails adds the details and the button "Undo" to the success message in f, if the browser has them.
+func (r *request) readDetails(f *ui.Form) error {
+	var decision uint64
+	f.Details, decision = r.receivedDetails(f.Done)
+	if decision == 0 || r.Caller == nil {
+		return nil
+	}
+	_, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
+		f.Undo, err = undoButton(tx, decision, "")
+		return err
+	})
+	return err
+}
+
+// receivedDetails returns the details of the success message what, and the seq of the decision that it offers to undo.
+// Both are zero if the browser has no details for it.
+func (r *request) receivedDetails(what string) (text string, decision uint64) {
 	cookie, err := r.HTTP.Cookie(detailsCookie)
 	if err != nil {
-		return ""
+		return "", 0
 	}
 	value, err := base64.RawURLEncoding.DecodeString(cookie.Value)
 	if err != nil {
-		return ""
+		return "", 0
 	}
-	text, ok := strings.CutPrefix(string(value), r.detailsPrefix(what, r.minIndex))
-	if !ok {
-		return ""
+	rest, ok := strings.CutPrefix(string(value), r.detailsPrefix(what, r.minIndex))
+	number, text, _ := strings.Cut(rest, "\n")
+	decision, err = strconv.ParseUint(number, 10, 63)
+	if !ok || err != nil {
+		return "", 0
 	}
-	return text
+	return text, decision
 }
 
 // detailsPrefix binds details to one message and one user. Another tab or the next user of the browser therefore never
@@ -112,17 +145,26 @@ func (r *request) detailsPrefix(what string, index uint64) string {
 	return fmt.Sprintf("%s %d %d\n", what, index, user)
 }
 
-// addDecision fills d from the event that the principal's command with the key d.key has produced, if there is such an
-// event.
-func (d *details) addDecision(tx *store.ReadTx, by attendance.Principal) error {
-	if d.key == "" {
-		return nil
+// decisionUnder returns the seq of the event that the caller's command with an idempotency key has produced. It returns
+// 0 if there is no such event, or if key is "".
+func decisionUnder(tx *store.ReadTx, r *request, key string) (uint64, error) {
+	if key == "" {
+		return 0, nil
 	}
-	row, isKnown, err := tx.Key(by, d.key)
+	row, isKnown, err := tx.Key(r.Principal(), key)
 	if err != nil || !isKnown {
+		return 0, err
+	}
+	return row.Seq, nil
+}
+
+// addDecision fills d from the event of the command with the key d.key, if there is such an event.
+func (d *details) addDecision(tx *store.ReadTx, r *request) error {
+	seq, err := decisionUnder(tx, r, d.key)
+	if err != nil || seq == 0 {
 		return err
 	}
-	event, err := tx.Event(row.Seq)
+	event, err := tx.Event(seq)
 	if err != nil {
 		return err
 	}

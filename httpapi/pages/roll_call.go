@@ -87,6 +87,11 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 		if d.Skipped, err = readSkippedRows(tx, d.ID, call.Session.Day, left); err != nil {
 			return err
 		}
+		if call.IsTaken {
+			if d.Undo, err = undoButton(tx, call.Seq, "call.undo"); err != nil {
+				return err
+			}
+		}
 		call, d.Parts = chooseRollPart(call, part, sent)
 		return fillRollCall(tx, call, sent, ticksAll, d)
 	})
@@ -443,7 +448,7 @@ func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error
 		}
 		return nil
 	})
-	return then.naming(details{group: t.GroupID, days: t.Day.Only()}), err
+	return then.naming(details{group: t.GroupID, days: t.Day.Only()}).undoable(in.key), err
 }
 
 // cameButton records that a member who was marked absent in the roll call has arrived, at the time of the button press.

@@ -1,6 +1,7 @@
 package browser_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -68,4 +69,25 @@ func TestAdministratorFinishesWeeklyTasksWithinFiveTaps(t *testing.T) {
 	tap("#edit button.main")
 	p.await(isDone)
 	p.awaitText("h1", "Siswi Contoh")
+}
+
+func TestCorrectionIsChosenByItsLetterAndUndoneFromTheDaysList(t *testing.T) {
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	p := newTab(t, newDevice(t, b, chromium.Spec{Width: 320, Height: 640}), demo.node(0))
+	p.signIn(demo.account(t, "admin"))
+	p.open(fmt.Sprint("/admin/people/", demo.student(t).ID))
+
+	p.clickWhenLoaded("#correct > summary")
+	p.click(`label[for="on_duty-1"]`)
+	p.checkWidth("the correction form")
+	p.checkAccessibility(requireAxe(t), "the correction form")
+	must(t, p.Type("#reason-1", "Lomba"))
+	p.click("#correct button.main")
+	p.awaitText("#happened", "to D")
+	p.checkWidth("a corrected day")
+	p.checkAccessibility(requireAxe(t), "a corrected day")
+
+	p.clickWhenLoaded(`#happened form[action^="/undo/"] button`)
+	p.awaitText("#happened .ended", "Lomba")
 }

@@ -399,7 +399,7 @@ func TestDayOfAPupilTakesNotesAndCorrections(t *testing.T) {
 	s.wantPage(s.form(teacherID, today+"/corrections", "in=06:55&reason=", http.StatusBadRequest), http.StatusBadRequest, `value="06:55"`, "Tulis alasannya")
 	s.form(teacherID, today+"/corrections", "in=06:55&reason=antre", http.StatusSeeOther)
 	s.wantAni(monday, "present corrected")
-	s.press(teacherID, today, "1")
+	s.undoIn(teacherID, s.page(teacherID, today))
 	s.wantAni(monday, "late 25")
 
 	wantParts(t, s.page(teacherID, earlier), earlier+"/corrections")

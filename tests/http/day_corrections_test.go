@@ -18,25 +18,22 @@ var (
 	fixFormPattern  = regexp.MustCompile(`(?s)<form[^>]*/corrections".*?</form>`)
 	fixInputPattern = regexp.MustCompile(`<input[^>]*name="([^"]*)"[^>]*>`)
 	fixValuePattern = regexp.MustCompile(`value="([^"]*)"`)
-	fixCodePattern  = regexp.MustCompile(`<option value="(\w+)" selected>`)
 )
 
 // fixForm returns the fields that a browser would send from the first form of a correction on Ani's Monday.
 func (s school) fixForm() url.Values {
 	s.t.Helper()
 	form := fixFormPattern.FindString(s.page(adminID, anisMonday))
-	values := url.Values{"code": {""}}
+	values := make(url.Values)
 	for _, input := range fixInputPattern.FindAllStringSubmatch(form, -1) {
-		if strings.Contains(input[0], `"checkbox"`) && !strings.Contains(input[0], " checked") {
+		isChoice := strings.Contains(input[0], `"checkbox"`) || strings.Contains(input[0], `"radio"`)
+		if isChoice && !strings.Contains(input[0], " checked") {
 			continue
 		}
 		values.Set(input[1], "")
 		if value := fixValuePattern.FindStringSubmatch(input[0]); value != nil {
 			values.Set(input[1], html.UnescapeString(value[1]))
 		}
-	}
-	if code := fixCodePattern.FindStringSubmatch(form); code != nil {
-		values.Set("code", code[1])
 	}
 	values.Del("key")
 	return values
@@ -215,14 +212,15 @@ func TestCorrectedArrivalInTheFutureIsRefused(t *testing.T) {
 	s.want(s.send(adminID, "PATCH /corrections/1", `{"date":"2026-11-24"}`), http.StatusBadRequest, "invalid_body")
 }
 
-func TestClosedMonthOffersNoDeletion(t *testing.T) {
+func TestOnlyAnAdministratorUndoesACorrectionInAClosedMonth(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	correct(`"code":"sick"`)(s)
-	wantParts(t, s.page(adminID, anisMonday), `name="delete"`)
+	wantParts(t, s.page(teacherID, anisMonday), `action="/undo/`)
 	s.setClock("2026-12-01", "09:00")
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":1}`)
-	wantAbsent(t, s.page(adminID, anisMonday), `name="delete"`)
+	wantAbsent(t, s.page(teacherID, anisMonday), `action="/undo/`)
+	wantParts(t, s.page(adminID, anisMonday), `action="/undo/`)
 	s.sendFix(s.fixForm(), http.StatusOK, "code=")
 	fill("code=", "past_since="+monday, "closed.2026-11=on")(s)
 	s.wantAni(monday, "unknown corrected")

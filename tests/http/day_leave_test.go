@@ -103,7 +103,7 @@ func TestPermitHasASlipAndKeepsTheListsRight(t *testing.T) {
 	s.wantWords(adminID, "/desk", "!"+texttest.English(t, "leave.returned"))
 	wantParts(t, s.page(teacherID, "/groups/1/roll-call"), ticked)
 
-	s.press(teacherID, aniToday, "withdrawn")
+	s.must(teacherID, "PATCH /notes/1", `{"state":"withdrawn"}`)
 	s.wantWords(teacherID, slip, "is not valid", "!Dokter")
 }
 

@@ -9,7 +9,8 @@ func TestOnlyAnApprovalIsUndoneToARequest(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.must(aniID, "POST /notes", `{"first":"2026-11-23","code":"sick"}`)
-	const day, undo = "/people/3/days/" + monday, `name="state" value="requested"`
+	// The page of another day lists the note with its own buttons.
+	const day, undo = "/people/3/days/" + sunday, `name="state" value="requested"`
 	for _, change := range []string{`{"last":"2026-11-25"}`, `{"text":"flu"}`, `{"code":"excused"}`} {
 		s.must(teacherID, "PATCH /notes/1", `{"state":"requested"}`)
 		s.must(teacherID, "PATCH /notes/1", `{"state":"approved"}`)

@@ -52,7 +52,7 @@ func TestPagesShowWhoWasMarkedPresentOrAbsent(t *testing.T) {
 
 	s.wantWords(adminID, "/desk/inside", "X-1 (2) Ani Budi marked present at 09:00, Matematika", "Not known (1)")
 	s.wantWords(teacherID, "/people/4/days/"+monday,
-		"Marked by teachers marked present at 09:00, Matematika X-1", "!· "+texttest.English(t, "flag.corrected"))
+		"09:00 Matematika: Present Guru 7 · X-1 · period 3–4", "!· "+texttest.English(t, "flag.corrected"))
 	wantAbsent(t, s.page(adminID, "/admin/audit"), "observation&#34;")
 	wantParts(t, string(s.must(adminID, "GET /logs?user_id=4", "").body), `"observation"`)
 }
@@ -88,7 +88,7 @@ func TestHomeroomTeacherIsAskedAboutAPupilWhoWasMarkedAbsentTwice(t *testing.T) 
 
 	s.openRoll(teacherID, rollOfClass).set(aniID, "never").save()
 	wantAbsent(t, s.page(teacherID, "/"), item)
-	s.wantWords(teacherID, "/people/3/days/"+monday, "A Absent", "marked absent at 09:00, Matematika")
+	s.wantWords(teacherID, "/people/3/days/"+monday, "A Absent", "09:00 Matematika: Missed")
 }
 
 func TestTimesheetCountsAnUnknownDayAsTheRecapDoes(t *testing.T) {

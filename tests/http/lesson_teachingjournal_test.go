@@ -135,8 +135,8 @@ func TestJournalIsLinkedOnlyWhileLessonsAreOn(t *testing.T) {
 	s.wantWords(adminID, "/admin", "!"+texttest.English(t, "hub.lessons"))
 	s.wantWords(adminID, "/desk", "!"+texttest.Phrase(t, "flag.not_in_class", "not in class"),
 		"!"+texttest.English(t, "desk.actions"))
-	s.wantWords(adminID, "/people/3/days/"+monday, "!"+texttest.English(t, "day.lessons"),
-		"!"+texttest.English(t, "code.skipped"), "marked absent at 09:00") // The observation stays.
+	s.wantWords(adminID, "/people/3/days/"+monday, "!"+texttest.English(t, "code.skipped"),
+		"09:00 Matematika: Missed") // The observation stays.
 }
 
 func TestFrontDeskSeesWhoSkips(t *testing.T) {
@@ -147,8 +147,9 @@ func TestFrontDeskSeesWhoSkips(t *testing.T) {
 	s.wantWords(adminID, "/desk", "Needs action 1 Ani X-1 · not in class 08:45 · came 06:55 · gate")
 	s.wantWords(teacherID, "/groups/1", "not in class 08:45")
 	s.wantWords(adminID, "/desk/inside", "Ani not in class 08:45 Budi")
-	s.wantWords(adminID, "/people/3/days/"+monday, "not in class 08:45", "Lessons 3–4 Matematika 08:45 · Guru 7 B",
-		"Skipped lessons this semester 1")
+	s.wantWords(adminID, "/people/3/days/"+monday, "not in class 08:45",
+		"09:00 Matematika: Skipped Guru 7 · X-1 · period 3–4", "Skipped lessons this semester 1")
+	s.wantWords(adminID, "/people/4/days/"+monday, "Matematika: Present Guru 7")
 	s.wantWords(adminID, "/doubts", "Nothing is doubtful")
 	s.wantClass(monday, "present, present")
 

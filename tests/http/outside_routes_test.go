@@ -71,7 +71,7 @@ var (
 		GET /people/{id}/days/{date}, GET /people/{id}/days/{date}/slip, POST /people/{id}/days/{date}/slip,
 		POST /people/{id}/days/{date}/notes, POST /people/{id}/days/{date}/notes/end,
 		POST /people/{id}/days/{date}/departures,
-		POST /people/{id}/days/{date}/corrections, POST /people/{id}/days/{date}/corrections/delete,
+		POST /people/{id}/days/{date}/corrections,
 
 		GET /records, GET /records/rows, GET /records/totals,
 		GET /online, GET /online/list, GET /reviews, GET /doubts, GET /doubts/list,
