@@ -148,3 +148,8 @@ func uiPhones(r roster.Result) ui.ImportPhones {
 	}
 	return out
 }
+
+// isMistaken reports whether a row is refused for another reason than an open question.
+func isMistaken(row roster.Row) bool {
+	return row.Status == roster.Refused && row.Code != invalid.LikelyMatch
+}

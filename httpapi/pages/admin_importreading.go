@@ -75,7 +75,7 @@ func uiReading(r roster.Result, hasGate bool) *ui.ImportReading {
 	}
 	// Unfold the section if the file was probably misread: it is unusable, every row has an error, or there is a
 	// warning about the staff's role or an unread column.
-	out.IsOpen = r.Fault != nil || r.Errors > 0 && r.Errors == r.Rows ||
+	out.IsOpen = r.Fault != nil || r.Errors > 0 && r.Errors-r.OpenQuestions() == r.Rows ||
 		slices.ContainsFunc(r.Warnings, func(d roster.Diagnostic) bool {
 			return d.Code == invalid.StaffRole || d.Code == invalid.UnreadColumn
 		})
@@ -126,7 +126,7 @@ func uiImportSheet(r roster.Result, s roster.Sheet, input string) ui.ImportSheet
 
 // describeStored describes a sheet by the rows that the import will store, whatever its headings and cells say.
 func describeStored(s *ui.ImportSheet, rows []roster.Row) {
-	stored := slices.DeleteFunc(slices.Clone(rows), func(row roster.Row) bool { return row.Status == roster.Refused })
+	stored := slices.DeleteFunc(slices.Clone(rows), isMistaken)
 	s.Rows, s.Refused = len(stored), len(rows)-len(stored)
 	if len(stored) > 0 {
 		s.FirstPerson = stored[0].Name

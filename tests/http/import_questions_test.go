@@ -87,7 +87,7 @@ func TestPreviewAsksAboutLikelyMatches(t *testing.T) {
 	before, page := w.node.proposals(), w.preview(correctedList)
 	body := w.wantPage(w.get(adminID, page), http.StatusOK, "Apakah ini orang yang sama?", "Semua sama",
 		"Baris 3 berisi <strong>Muhammad Rizki</strong>, 7A.", "Di sekolah ada <strong>M. Rizki</strong>, 7A,")
-	wantAbsent(t, body, applyButton)
+	wantAbsent(t, body, applyButton, "Ditolak")
 	w.wantPage(w.postForm(adminID, page, readsSheet), http.StatusBadRequest)
 
 	// A changed answer is shown before it is applied.
@@ -146,7 +146,7 @@ func TestOutdatedPreviewIsShownAgainInsteadOfApplied(t *testing.T) {
 	if w.node.proposals() != before {
 		t.Fatal("the import has made changes that its preview did not show")
 	}
-	w.wantPage(w.get(adminID, w.next(page, "")), http.StatusOK, "Sudah diimpor")
+	w.wantPage(w.get(adminID, w.next(page, "")), http.StatusOK, "Sudah diimpor", "Urungkan impor ini", `action="/undo/`)
 	w.wantMembers(0, "[3 4 7]", "[5]")
 }
 

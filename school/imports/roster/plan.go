@@ -167,6 +167,9 @@ func (p *planner) addRow(e *entry) error {
 		return err
 	}
 	w.refuse(why)
+	if why.Code == invalid.LikelyMatch { // The row has no mistake, so the preview counts it in its class.
+		w.Role, w.Class = e.role().String(), strings.Join(e.classes, ", ")
+	}
 	// Explain once why rows of the staff need a role.
 	if why.Name == roleField && why.Code == invalid.Missing && !p.needsRole {
 		p.needsRole = true
