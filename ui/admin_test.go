@@ -61,7 +61,7 @@ func adminPages() map[string]any {
 	imported := &ui.Report{
 		DryRun: true, CanApply: true, On: at, KeptActive: 1, Slips: 1, Totals: []ui.Tally{{Name: "error", Count: 2}},
 		NewGroups: []string{bad}, IgnoredSheets: []string{bad},
-		Admins: ui.AdminChanges{Gain: []ui.ImportRow{moved}, Lose: []ui.ImportRow{moved}},
+		Ticks: []ui.ImportTick{{Field: "admins", Gain: []ui.ImportRow{moved}, Lose: []ui.ImportRow{moved}}},
 		Reading: &ui.ImportReading{Sheets: []ui.ImportSheet{
 			{Input: "sheet-0", Name: bad, IsRead: true, Rows: 2, FirstPerson: bad, TakesClass: true, Class: bad},
 			{Input: "sheet-1", Name: bad, FilledTwice: []string{bad}, UnknownHeader: bad},

@@ -52,7 +52,7 @@ func readConsent(in *form, checked roster.Result) roster.Consent {
 	}
 }
 
-// uiImportQuestions returns the questions of a preview, the open ones first. Another report has no form, and so shows none.
+// uiImportQuestions returns the questions of a preview, the open ones first. Other reports have no form for them.
 func uiImportQuestions(r roster.Result, lists *longLists) (out ui.ImportQuestions) {
 	if r.File == nil {
 		return out
