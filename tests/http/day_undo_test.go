@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 )
 
 const wrongRollCall = `{"group_id":1,"date":"2026-11-23","all_present":true,"marks":[{"user_id":3,"code":"sick"}]}`
@@ -63,4 +66,43 @@ func TestUndoPageAsksOnlyAboutManyPeople(t *testing.T) {
 	s.wantLetters(aniID, monday, "unknown")
 	s.wantWords(teacherID, call, "This is already undone.")
 	s.wantWords(adminID, "/admin/audit", "undid a roll call", "undid an entry")
+}
+
+// rotateClasses moves each class of a school from newBulkSchool to the next one, as one import. It returns a seq of
+// that act.
+func rotateClasses(s school, name string) (seq uint64) {
+	s.t.Helper()
+	for class := range uint64(bulkClasses) {
+		join := attendance.Join{GroupID: 3 + (class+1)%bulkClasses, DayRange: (firstOfNovember + 2).Onwards()}
+		for i := range uint64(bulkClassSize) {
+			join.Users = append(join.Users, firstPupil+class*bulkClassSize+i)
+		}
+		command := attendance.Command{
+			Principal: attendance.Principal{Kind: attendance.UserPrincipal, ID: adminID}, Node: "n1",
+			Key: fmt.Sprint(name, class), Act: attendance.NameAct(attendance.ImportAct, name), Body: join,
+		}
+		result, err := s.node.Propose(s.t.Context(), cluster.Request{Command: command, ReceivedAt: s.clock.Now()})
+		if err != nil || result.Outcome.Status == attendance.RejectedStatus {
+			s.t.Fatalf("class %d: %v, %s", class, err, result.Outcome.Reason)
+		}
+		seq = result.Outcome.Seq
+	}
+	return seq
+}
+
+func TestLargeUndoRunsAsAJob(t *testing.T) {
+	t.Parallel()
+	s := newBulkSchool(t)
+	page := fmt.Sprint("/undo/", rotateClasses(s, "first"))
+	s.wantWords(adminID, page, "1,100 return to their classes.", "Undo 1,100 changes")
+	job := runBulk(t, s, adminID, page, "confirmed=true")
+	s.wantDone(s.get(adminID, job), page, "undone")
+
+	path := fmt.Sprintf("/events/%d/undo", rotateClasses(s, "second"))
+	s.want(s.send(adminID, "POST "+path, ""), http.StatusAccepted, "")
+	wantParts(t, string(s.must(adminID, "GET "+path, "").body), `"undone":false`)
+	if err := s.config.Jobs.(*fakeJobs).work(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	wantParts(t, string(s.must(adminID, "GET "+path, "").body), `"undone":true`)
 }
