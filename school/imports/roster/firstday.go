@@ -62,8 +62,11 @@ func (p *planner) isUsed(pupil, group uint64, days attendance.DayRange) (bool, e
 	}
 	// A roll call of an earlier release stores no observations, and names only the missing pupils.
 	calls, err := p.tx.RollCalls(group, days)
+	if err != nil {
+		return true, err
+	}
 	return slices.ContainsFunc(calls, func(f attendance.Fact) bool {
 		call, _ := f.Content.(attendance.RollCall)
 		return !call.IsObserved && !slices.Contains(call.Missing, pupil)
-	}), err
+	}), nil
 }

@@ -112,12 +112,12 @@ func (p *planner) compare(e *entry, u attendance.User, guardians []attendance.Gu
 		return l, err
 	}
 	have := p.during(all, p.On.Only())
-	switch {
-	case len(e.classes) == 0 || len(classNames(have)) == 0:
-	case slices.ContainsFunc(have, func(s seat) bool { return slices.Contains(p.named(e.classes[0]), s.group) }):
+	if len(e.classes) == 0 || len(classNames(have)) == 0 {
+		return l, nil
+	}
+	l.class = differs
+	if slices.ContainsFunc(have, func(s seat) bool { return slices.Contains(p.named(e.classes[0]), s.group) }) {
 		l.class = agrees
-	default:
-		l.class = differs
 	}
 	return l, nil
 }

@@ -19,7 +19,10 @@ import (
 // runImport runs the job of an import for a user, and returns its report.
 func runImport(s *schooltest.School, user uint64, file string, how spec) (Report, error) {
 	result, err := runJob(s, user, file, how)
-	return result.Report, err
+	if err != nil {
+		return Report{}, err
+	}
+	return result.Report, nil
 }
 
 // runJob runs the job of an import for a user. The secret serves as the id of the job.
