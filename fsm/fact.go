@@ -239,7 +239,7 @@ func (a *applier) exceedsLimit(f attendance.Fact) bool {
 
 // isAssigned reports whether any assignment, even a past one, refers to a schedule.
 func (a *applier) isAssigned(schedule uint64) (bool, error) {
-	for row := range a.FactRows(attendance.AssignmentFact, 0) {
+	for row := range a.FactRowsWithRemoved(attendance.AssignmentFact, 0) {
 		f, err := a.Fact(attendance.AssignmentFact, row.ID)
 		if err != nil {
 			return false, err

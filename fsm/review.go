@@ -71,11 +71,11 @@ func (a *applier) acceptReviewed(tap attendance.Tap) (attendance.Outcome, error)
 		return a.refuse(attendance.OwnCase, tap.ReviewOf)
 	}
 	// The user only has to exist: a user who is inactive now may have been active at the time.
-	_, exists, err := a.user(tap.UserID)
+	u, exists, err := a.user(tap.UserID)
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
-	if !exists {
+	if !exists || u.Removed {
 		return a.refuse(attendance.UnknownUser, tap.ReviewOf)
 	}
 	if !a.Params().NeighboursKept(tap.At, a.Meta().Floor) {

@@ -99,8 +99,20 @@ type FactRow struct {
 	Until       attendance.Day // the day after the fact's last day
 }
 
-// FactRows yields the index rows of the facts of a kind, starting at the id from.
+// FactRows yields the index rows of the facts of a kind, starting at the id from. It omits the facts about removed
+// users.
 func (r *ReadTx) FactRows(kind attendance.FactKind, from uint64) iter.Seq[FactRow] {
+	return func(yield func(FactRow) bool) {
+		for row := range r.FactRowsWithRemoved(kind, from) {
+			if !r.IsRemoved(row.Subject) && !yield(row) {
+				return
+			}
+		}
+	}
+}
+
+// FactRowsWithRemoved is like FactRows, but includes the facts about removed users.
+func (r *ReadTx) FactRowsWithRemoved(kind attendance.FactKind, from uint64) iter.Seq[FactRow] {
 	bit := factBits[kind]
 	_, ofGroup := kind.Empty().(attendance.GroupContent)
 	return func(yield func(FactRow) bool) {
@@ -138,7 +150,7 @@ func (r *ReadTx) FactsAbout(subject uint64, p attendance.DayRange) (all []attend
 }
 
 // Batch returns the leave notes that were entered together for many people, sorted by id. id is the id of the first
-// note. Batch omits the notes of erased users, whose text has been deleted.
+// note. Batch omits the notes of removed users, and those of erased users, whose text has been deleted.
 func (r *ReadTx) Batch(id uint64) (notes []attendance.Fact, err error) {
 	for row := range r.FactRows(attendance.NoteFact, id) {
 		if id == 0 || row.ID-id >= attendance.MaxBatch {

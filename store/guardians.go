@@ -39,7 +39,7 @@ func (t *Tx) DropGuardians(limit int) (n int, err error) {
 		return 0, err
 	}
 	var old []attendance.Fact
-	for row := range t.FactRows(attendance.GuardianFact, 0) {
+	for row := range t.FactRowsWithRemoved(attendance.GuardianFact, 0) {
 		u, err := t.User(row.Subject)
 		if err != nil {
 			return 0, err

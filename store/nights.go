@@ -52,7 +52,7 @@ func (r *ReadTx) runningSessions(now attendance.Millis) (all []attendance.DatedS
 		f.Groups = map[uint64]attendance.DaySet{group: {attendance.Always()}}
 		add(f)
 	}
-	for row := range r.FactRows(attendance.AssignmentFact, 1) {
+	for row := range r.FactRowsWithRemoved(attendance.AssignmentFact, 1) {
 		if row.Subject == 0 || row.Until < today {
 			continue
 		}

@@ -103,7 +103,7 @@ func (r *ReadTx) notices(from, until uint64) (all []Notice, err error) {
 // deleteNotices deletes the notices about a pupil.
 func (t *Tx) deleteNotices(pupil uint64) (err error) {
 	var ids []uint64
-	for row := range t.FactRows(attendance.NoticeFact, 1) {
+	for row := range t.FactRowsWithRemoved(attendance.NoticeFact, 1) {
 		if row.Subject == pupil {
 			ids = append(ids, row.ID)
 		}

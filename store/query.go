@@ -25,7 +25,7 @@ const rowsPerLookup = 20
 // Query selects attendance records (accepted check-ins), newest first: by decision time, then by id.
 type Query struct {
 	From, To attendance.Day  // local days, inclusive
-	UserID   uint64          // 0 for all
+	UserID   uint64          // 0 for all, except removed users
 	Among    []uint64        // if UserID is 0, limits the query to these users, ascending; nil for all
 	Kind     attendance.Kind // arrivals or departures; 0 for both
 	Node     string          // the node that received the check-in; "" for all
@@ -157,7 +157,7 @@ func (p *pager) ofAll() (Cursor, error) {
 			if err != nil {
 				return Cursor{}, err
 			}
-			more, err := p.visit(at, p.q.selects(kind, node) && p.q.includes(user))
+			more, err := p.visit(at, p.q.selects(kind, node) && p.q.includes(user) && !p.tx.IsRemoved(user))
 			if err != nil || !more {
 				return p.last, err
 			}
@@ -308,6 +308,19 @@ func (r *ReadTx) userDay(day attendance.Day, user uint64, buffer []timeRow) []ti
 }
 
 func (r timeRow) cursor() Cursor { return Cursor{Day: r.day, At: r.at, Seq: r.seq} }
+
+// CountRecords returns the number of a user's records.
+func (r *ReadTx) CountRecords(user uint64) (n int) {
+	var rows []timeRow
+	utc := attendance.Day(maxDay) // the newest day that is still unread
+	for day := range r.recordDays(-maxDay, maxDay) {
+		for utc = min(utc, day+1); utc >= day-1; utc-- { // A local day can overlap three UTC days.
+			rows = r.userDay(utc, user, rows)
+			n += len(rows)
+		}
+	}
+	return n
+}
 
 // RecordedSince returns a slice, indexed by user id, that reports whether each user has a record on or after a UTC day.
 func (r *ReadTx) RecordedSince(day attendance.Day) []bool {

@@ -7,12 +7,24 @@ import (
 )
 
 // A person who was entered by mistake is removed; see [attendance.RemoveUser]. Her row stays, because events and
-// closed months refer to it, and [ReadTx.User] still returns it. Every list omits her: the lists of users skip her
-// row, her identifiers are not indexed, and she has memberships only in closed months.
+// closed months refer to it, and [ReadTx.User] still returns it. Every list omits her: the lists of users, facts
+// and records skip her rows, her identifiers are not indexed, and she has memberships only in closed months.
 
 // IsRemoved reports whether a user exists and was removed.
 func (r *ReadTx) IsRemoved(user uint64) bool {
-	return attendance.IsRemovedUser(r.value(bucketUsers, keySeq(user)))
+	hasAny := r.meta.Users+1 < r.meta.NextUser // Meta.Users omits the removed users.
+	return hasAny && attendance.IsRemovedUser(r.value(bucketUsers, keySeq(user)))
+}
+
+// RemovedUsers returns the ids of all removed users.
+func (r *ReadTx) RemovedUsers() map[uint64]bool {
+	removed := make(map[uint64]bool)
+	for id := uint64(1); id < r.meta.NextUser; id++ {
+		if r.IsRemoved(id) {
+			removed[id] = true
+		}
+	}
+	return removed
 }
 
 // withoutRemoved deletes the removed users from ids, and returns the rest.

@@ -114,7 +114,19 @@ type Person struct {
 	Active bool
 	Erased bool
 
+	Removed     bool // the person was entered by mistake
 	NonTeaching bool // the role is teacher, and the person enters no lessons
+}
+
+// WhyInactive returns the state of a person who is not active: erased, removed or inactive.
+func (p Person) WhyInactive() string {
+	switch {
+	case p.Erased:
+		return "erased"
+	case p.Removed:
+		return "removed"
+	}
+	return "inactive"
 }
 
 // PersonAccount is the part of a person's page that only administrators see.

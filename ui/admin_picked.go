@@ -17,7 +17,7 @@ type Picked struct {
 type SkippedPerson struct {
 	ID   uint64
 	Name string // "" for an unknown id
-	Why  string // unknown, left, active, staff, in_class or self
+	Why  string // unknown, left, active, erased, staff, in_class or self
 }
 
 // MovePage asks for the class of some pupils, and then shows the result.

@@ -211,6 +211,12 @@ func adminPages() map[string]any {
 		"returns":  ui.ReturnsPage{Action: "/", Picked: ui.Picked{People: people, List: "/"}},
 		"returned": ui.ReturnsPage{Saved: at, Picked: ui.Picked{People: people, List: "/"}},
 		"left":     ui.LeaversPage{Saved: at, Picked: ui.Picked{People: people, List: "/"}},
+		"removal": ui.RemovalPage{
+			Action: "/", Picked: ui.Picked{People: people, List: "/"}, CheckIns: map[uint64]int{people[0].ID: 3},
+		},
+		"removed": ui.RemovalPage{
+			IsDone: true, Picked: ui.Picked{People: people, List: "/"}, Undo: ui.Undo{Seq: 9, Label: "removal.undo"},
+		},
 		"person": ui.PersonPage{
 			PersonDay: ui.PersonDay{Inputs: ui.Inputs{Form: done("person_added")}, Name: bad},
 			Person:    ani, Kind: "nis", Number: bad, CardURL: "/x", LinkURL: "/x",

@@ -75,6 +75,7 @@ var sections = map[string]string{
 	"NewPerson":   "list#add-a-person",
 	"LeaversPage": "list#several-at-once",
 	"ReturnsPage": "list#several-at-once",
+	"RemovalPage": "list#if-it-goes-wrong",
 	"MovePage":    "list#several-at-once",
 	"GroupList":   "people#classes-and-departments",
 	"GroupPage":   "people#classes-and-departments",

@@ -10,6 +10,7 @@ type Form struct {
 	Done    string   // code of the action that just succeeded; "" for none
 	Details string   // people, groups and days that the action has saved; "" for none
 	Problem string   // error code of the last attempt; "" for none
+	Holder  string   // name of the person who has an identifier that was refused; "" if the viewer may not know
 	Wrong   []string // names of the invalid fields
 
 	// Undo takes back the action that has just succeeded. It may be zero.

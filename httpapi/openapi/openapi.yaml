@@ -4198,6 +4198,31 @@ paths:
       responses:
         '204': {description: Deactivated.}
         default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/users/{id}/remove':
+    post:
+      operationId: postUsersIdRemove
+      tags: [People]
+      summary: Remove a user who was entered by mistake
+      description: >-
+        Deactivates the user, frees the identifiers, and ends all memberships outside closed months. Lists omit the
+        user, and the facts and records about the user. The records stay available with user_id. Callers cannot remove
+        themselves.
+      x-access: {admin: all}
+      x-problems: [erased_user, last_admin, own_case, unknown_user]
+      parameters:
+        - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '200':
+          description: Removed.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [seq]
+                properties:
+                  seq: {type: integer, description: 'Event of the removal, by which it can be undone.', examples: [42]}
+        default: {$ref: '#/components/responses/Problem'}
   '/api/v1/users/{id}/erase':
     post:
       operationId: postUsersIdErase
@@ -8438,6 +8463,7 @@ components:
           examples: [true]
         last_day: {$ref: '#/components/schemas/Date', description: 'Day after which the account ends by itself; omitted for none.'}
         erased: {type: boolean, description: True if the personal data was erased; otherwise omitted.}
+        removed: {type: boolean, description: True if the user was entered by mistake and removed; otherwise omitted.}
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
     UserDetail:
@@ -8461,6 +8487,7 @@ components:
           examples: [true]
         last_day: {$ref: '#/components/schemas/Date', description: 'Day after which the account ends by itself; omitted for none.'}
         erased: {type: boolean, description: True if the personal data was erased; otherwise omitted.}
+        removed: {type: boolean, description: True if the user was entered by mistake and removed; otherwise omitted.}
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
         groups:

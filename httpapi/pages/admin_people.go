@@ -44,6 +44,7 @@ func (s *Site) peopleRoutes() []auth.Route {
 		post(movePath, access.Admins, s.movePage().form(askingAboutPicked(movePicked))),
 		post(leaversPath, access.Admins, s.leaversPage().form(askingAboutPicked(departPicked))),
 		post(returnsPath, access.Admins, s.returnsPage().form(askingAboutPicked(readmitPicked))),
+		post(removalPath, access.Admins, s.removalPage().form(removePicked)),
 	}
 }
 

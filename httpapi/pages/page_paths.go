@@ -152,6 +152,7 @@ const (
 	movePath           = peoplePath + "/move"
 	returnsPath        = peoplePath + "/returns"
 	leaversPath        = peoplePath + "/leavers"
+	removalPath        = peoplePath + "/removal"
 	placesPath         = "/admin/places"
 	profilePath        = "/admin/profile"
 	accessPath         = "/admin/access"

@@ -145,6 +145,6 @@ func uiPerson(u attendance.User) ui.Person {
 	return ui.Person{
 		ID: u.ID, Name: u.Name, Login: u.WithoutPlaceholders().SignInName(),
 		Role: u.Role.String(), Active: u.Active, Erased: u.Erased,
-		NonTeaching: u.NonTeaching,
+		NonTeaching: u.NonTeaching, Removed: u.Removed,
 	}
 }

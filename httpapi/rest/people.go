@@ -189,6 +189,27 @@ func (a *API) getUsersExport(r *auth.Request) error {
 	return sendTables(r, list.Filename(lang, form), form, fresh, list.Table(lang))
 }
 
+// removalJSON identifies the event of a removal, by which it can be undone.
+type removalJSON struct {
+	Seq uint64 `json:"seq"`
+}
+
+func (a *API) postUserRemoval(r *auth.Request) error {
+	id, err := r.PathID()
+	if err != nil {
+		return err
+	}
+	key, err := r.IdempotencyKey()
+	if err != nil {
+		return err
+	}
+	seq, err := people.RemoveUser(r.Context(), r.Caller, key, id)
+	if err != nil {
+		return err
+	}
+	return r.SendJSON(http.StatusOK, removalJSON{seq})
+}
+
 func (a *API) postErase(r *auth.Request) error { return actByID(r, people.EraseUser) }
 
 func (a *API) deleteUser(r *auth.Request) error         { return actByID(r, people.DeactivateUser) }

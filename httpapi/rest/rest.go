@@ -205,6 +205,7 @@ func (a *API) Routes() []auth.Route {
 		get("/users/{id}", access.SignedIn.About(access.Person), a.getUser),
 		patch("/users/{id}", access.Admins, a.patchUser),
 		del("/users/{id}", access.Admins.About(access.Person), a.deleteUser),
+		post("/users/{id}/remove", access.Admins.About(access.Person), a.postUserRemoval),
 		post("/users/{id}/erase", access.Admins.About(access.Person), a.postErase),
 		put("/users/{id}/identifiers/{kind}", access.Admins, a.putIdentifier),
 		del("/users/{id}/identifiers/{kind}", access.Admins, a.deleteIdentifier),

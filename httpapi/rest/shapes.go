@@ -22,6 +22,7 @@ type userJSON struct {
 	LastDay     string           `json:"last_day,omitempty"`
 	NonTeaching bool             `json:"non_teaching,omitempty"`
 	Erased      bool             `json:"erased,omitempty"`
+	Removed     bool             `json:"removed,omitempty"`
 	CreatedAt   web.Time         `json:"created_at"`
 	UpdatedAt   web.Time         `json:"updated_at"`
 	Nickname    string           `json:"nickname,omitempty"`
@@ -38,7 +39,7 @@ func jsonUser(u attendance.User) userJSON {
 	out := userJSON{
 		ID: u.ID, Name: u.Name, Email: u.Email, Role: u.Role.String(), Active: u.Active, Erased: u.Erased,
 		CreatedAt: web.Time(u.CreatedAt), UpdatedAt: web.Time(u.UpdatedAt), Sex: u.Sex.String(),
-		NonTeaching: u.NonTeaching, Nickname: u.Nickname, Identifiers: []identifierJSON{},
+		NonTeaching: u.NonTeaching, Nickname: u.Nickname, Removed: u.Removed, Identifiers: []identifierJSON{},
 	}
 	if u.LastDay != 0 {
 		out.LastDay = u.LastDay.String()

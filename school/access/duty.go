@@ -46,12 +46,12 @@ func enteredDuties(tx *store.ReadTx, user uint64, day attendance.Day) (duties []
 
 // Holders returns the teachers who have a kind of duty on a day, sorted by id. The state stores only each user's
 // current role. So if no current teacher had the duty on a past day, Holders returns the users who had it and now have
-// another role.
+// another role. A removed user remains a holder only in a closed month, whose reports she has signed.
 func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (all []attendance.User, err error) {
 	// Use the index to find the users with any duty that ends on the day or later.
 	var ids []uint64
-	for row := range tx.FactRows(attendance.DutyFact, 0) {
-		if row.Until > day {
+	for row := range tx.FactRowsWithRemoved(attendance.DutyFact, 0) {
+		if row.Until > day && (!tx.IsRemoved(row.Subject) || isInClosedMonth(tx, day)) {
 			ids = attendance.Union(ids, []uint64{row.Subject})
 		}
 	}
@@ -80,6 +80,16 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 		return former, nil
 	}
 	return all, nil
+}
+
+// isInClosedMonth reports whether any group has closed the month of a day.
+func isInClosedMonth(tx *store.ReadTx, day attendance.Day) bool {
+	for row := range tx.FactRows(attendance.ClosingFact, 0) {
+		if row.Until == day.Month().Until {
+			return true
+		}
+	}
+	return false
 }
 
 // OnDuty returns the active teachers who have a kind of duty today, sorted by id.

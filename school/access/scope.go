@@ -274,7 +274,7 @@ func (s *Scope) Visible(after uint64, limit int) []uint64 {
 func (s *Scope) scanVisible(after uint64, limit int) (ids []uint64) {
 	// User ids are consecutive. id > after guards against an overflow.
 	for id := after + 1; id > after && id < s.Meta().NextUser && len(ids) < limit; id++ {
-		if s.Sees(id) {
+		if s.Sees(id) && !s.IsRemoved(id) {
 			ids = append(ids, id)
 		}
 	}

@@ -83,6 +83,9 @@ func ActingTeachers(tx *store.ReadTx, class uint64, day attendance.Day) (teacher
 		if x.GroupID != class || !x.RunsClass || !(isPast || x.canTeach()) {
 			continue
 		}
+		if x.Teacher.Removed && tx.CountClosings(class, day.Month()) == 0 {
+			continue
+		}
 		inactive, err := tx.InactiveDays(x.Teacher)
 		if err != nil {
 			return nil, err
@@ -111,7 +114,7 @@ func standIns(tx *store.ReadTx, days attendance.DayRange, isWanted func(user uin
 func enteredStandIns(
 	tx *store.ReadTx, days attendance.DayRange, isWanted func(user uint64) bool,
 ) (all []StandIn, _ error) {
-	for row := range tx.FactRows(attendance.DutyFact, 0) {
+	for row := range tx.FactRowsWithRemoved(attendance.DutyFact, 0) {
 		if row.Until <= days.Since || !isWanted(row.Subject) {
 			continue
 		}

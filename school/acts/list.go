@@ -139,7 +139,7 @@ func findNamed(s *access.Scope, text string) (named, error) {
 	for _, u := range matches[0].Users {
 		n.users[u.ID] = true
 	}
-	for u, err := range s.AllUsers() {
+	for u, err := range s.UsersWithRemoved() {
 		if err != nil {
 			return n, err
 		}

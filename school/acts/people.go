@@ -13,6 +13,9 @@ import (
 // userChange describes a new or changed user. It lists the changed fields, unless the user has been erased.
 func (w *writer) userChange(e attendance.Event, u attendance.User) Line {
 	l := Line{Sentence: w.sentence(e, e.Type.String(), w.user(u.ID))}
+	if u.Removed && e.Type == attendance.UserDeactivated {
+		return Line{Sentence: w.sentence(e, "user.removed", w.user(u.ID))}
+	}
 	role := func(u attendance.User) string { return w.lang.Text("role." + u.Role.String()) }
 	if e.Type == attendance.UserCreated {
 		l.add(role(u))

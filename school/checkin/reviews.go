@@ -61,7 +61,7 @@ const claimDays = 62
 
 // Reviews returns up to limit open reviews that the caller may see after a seq, oldest first. next is the seq after
 // which the list continues, or 0. Unless all is set, it omits the claims that are older than claimDays or would change
-// no attendance code, and the unknown cards that the front desk has seen.
+// no attendance code, the unknown cards that the front desk has seen, and the check-ins of removed users.
 func Reviews(s *access.Scope, after uint64, limit int, all bool) (page []Review, next uint64, err error) {
 	s.MarkChecked() // An empty list also counts as checked.
 	oldest := s.Today() - claimDays
@@ -79,7 +79,7 @@ func Reviews(s *access.Scope, after uint64, limit int, all bool) (page []Review,
 			return nil, 0, err
 		}
 		// Unless all is set, drop the reviews that need no attention.
-		listed = listed && (all || !r.wasAtDesk(s.Params().Zone))
+		listed = listed && (all || !r.wasAtDesk(s.Params().Zone) && !s.IsRemoved(r.Tap.UserID))
 		if listed && !all && r.IsPhoneClaim() {
 			if listed, err = needsPerson(s.ReadTx, registers, r); err != nil {
 				return nil, 0, err

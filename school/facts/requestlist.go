@@ -87,6 +87,9 @@ func (x *Requests) list(s *access.Scope, selects func(*access.Scope, Request) (b
 		if err != nil {
 			return nil, err
 		}
+		if u.Removed {
+			continue
+		}
 		r := Request{f, as[attendance.Note](f.Content), u}
 		isListed, err := selects(s, r)
 		if err != nil {
@@ -128,7 +131,7 @@ func (x *Requests) follow(s *access.Scope) error {
 func (x *Requests) rebuild(tx *store.ReadTx) (uint64, error) {
 	seq := tx.Meta().Seq
 	x.notes = make(map[uint64]uint64)
-	for row := range tx.FactRows(attendance.NoteFact, 0) {
+	for row := range tx.FactRowsWithRemoved(attendance.NoteFact, 0) {
 		x.notes[row.ID] = seq
 	}
 	return seq, nil

@@ -115,10 +115,20 @@ func queryIdentifier(q *input.Query) attendance.Identifier {
 type TakenError struct {
 	Kind  attendance.IdentifierKind // the kind of the identifier in the refused command
 	Owner uint64                    // the id of the user who has it
+	Name  string                    // the owner's name; "" if the caller may not see the owner
 }
 
 // Error implements error.
 func (e TakenError) Error() string { return fmt.Sprintf("the %s belongs to user %d", e.Kind, e.Owner) }
+
+// takenFrom returns the error for an identifier of owner. The front desk, which links cards, sees the pupils of today.
+func takenFrom(s *access.Scope, kind attendance.IdentifierKind, owner attendance.User) TakenError {
+	e := TakenError{Kind: kind, Owner: owner.ID}
+	if s.ToView(s.Today().Only()).Sees(owner.ID) {
+		e.Name = s.NameInClass(owner.ID, owner.Name)
+	}
+	return e
+}
 
 // putUser proposes a command. If an identifier is taken and this node finds its owner, the problem wraps a TakenError.
 func putUser(ctx context.Context, c *access.Caller, key string, b attendance.PutUser) (cluster.Result, error) {
@@ -143,7 +153,7 @@ func putUser(ctx context.Context, c *access.Caller, key string, b attendance.Put
 		if err != nil {
 			return err
 		}
-		taken = TakenError{Kind: kind, Owner: owner.ID}
+		taken = takenFrom(s, kind, owner)
 		return nil
 	})
 	return result, p.Because(cmp.Or(err, taken))

@@ -47,7 +47,7 @@ func NumberStem(value string) string {
 }
 
 // CheckNewcomer returns a problem if a new user is already stored with the same name and another spelling of the same
-// number. The state machine rejects only an identical number.
+// number. The state machine rejects only an identical number. The caller must see everyone.
 func CheckNewcomer(tx *store.ReadTx, b attendance.PutUser) error {
 	if len(b.Identifiers) == 0 {
 		return nil
@@ -66,7 +66,7 @@ func CheckNewcomer(tx *store.ReadTx, b attendance.PutUser) error {
 			if id.Kind.SignsIn() && !u.Has(id) && SameNumber(u.Identifier(id.Kind), id.Value) {
 				p := problem.New(problem.CodeIdentifierTaken, "")
 				p.Fields = []invalid.Field{invalid.New(id.Kind.String(), invalid.Taken)}
-				return p.Because(TakenError{Kind: id.Kind, Owner: u.ID})
+				return p.Because(TakenError{Kind: id.Kind, Owner: u.ID, Name: u.Name})
 			}
 		}
 	}

@@ -28,6 +28,7 @@ const (
 	IsUnknown Skip = "unknown"
 	HasLeft   Skip = "left"     // the user is deactivated
 	IsActive  Skip = "active"   // the action is for deactivated users only
+	IsErased  Skip = "erased"   // the user's personal data was erased
 	IsStaff   Skip = "staff"    // the action is for pupils only
 	IsInClass Skip = "in_class" // the pupil is in the target class already
 	IsCaller  Skip = "self"     // administrators cannot apply the action to themselves

@@ -60,6 +60,7 @@ var ordinaryWrites = []struct{ method, path, body string }{
 	{"POST", "{}/guardian-link", ""},
 	{"DELETE", "{}/guardian-link/lock", ""},
 	{"DELETE", "{}", ""},
+	{"POST", "{}/remove", ""},
 	{"POST", "{}/erase", ""},
 	{"POST", "/groups", `{"name":"Choir","kind":"class"}`},
 	{"PATCH", "{}", `{"name":"Band"}`},

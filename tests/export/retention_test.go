@@ -57,6 +57,40 @@ func TestErasureReachesTheExport(t *testing.T) {
 	}
 }
 
+func TestRemovedUserKeepsHerRowOnlyForHerRecords(t *testing.T) {
+	for _, kind := range kinds {
+		t.Run(string(kind), func(t *testing.T) {
+			t.Parallel()
+			url, name := newTarget(t, kind)
+			school := newSchool(t, 50)
+			twin := attendance.PutUser{Name: "twin", Role: attendance.Student, Active: new(true)}
+			created, err := school.Do(twin, twin)
+			must(t, err)
+			came, never := created[0].ID, created[1].ID
+			_, err = school.Do(
+				attendance.SetLevel{Level: attendance.Level},
+				attendance.PutGroup{Name: "X", Kind: attendance.Class, AddMembers: []uint64{came, never}},
+				attendance.CheckIn{UserID: came, Kind: attendance.In},
+			)
+			must(t, err)
+			r := start(t, school, url)
+			r.waitForAll()
+
+			_, err = school.Do(attendance.RemoveUser{UserID: came}, attendance.RemoveUser{UserID: never})
+			must(t, err)
+			r.waitForAll()
+			r.wantEqual()
+			db := openDB(t, url, name)
+			const twins = `SELECT COUNT(*) FROM users u WHERE name = 'twin'`
+			all := queryCount(t, db, twins)
+			withRecord := queryCount(t, db, twins+` AND active = 0 AND id IN (SELECT user_id FROM attendances)`)
+			if all != 1 || withRecord != 1 {
+				t.Errorf("%d rows, %d of them inactive and with a record; want 1 and 1", all, withRecord)
+			}
+		})
+	}
+}
+
 func TestExpiryOfCoordinatesReachesTheExport(t *testing.T) {
 	for _, kind := range kinds {
 		t.Run(string(kind), func(t *testing.T) {

@@ -433,7 +433,10 @@ var probes = map[string]probe{
 	"POST /admin/people/selection": {body: "do=move&pick.3=on", media: formMedia},
 	"POST /admin/people/leavers":   {body: "pick.3=on&last_day=2099-07-12", media: formMedia},
 	"POST /admin/people/returns":   {body: "pick.3=on&since=2099-07-12", media: formMedia},
+	"POST /admin/people/removal":   {body: "pick.99=on", media: formMedia},
 	"POST /admin/people/move":      {body: "class=2&pick.3=on&first_day=2099-07-12", media: formMedia},
+
+	"POST /api/v1/users/{id}/remove": {path: "/api/v1/users/{user}/remove", want: []int{http.StatusConflict}},
 
 	"POST /admin/bells/teachers": button("", "non_teaching=false&pick.2=on"),
 	"POST /admin/bells/delete":   button("", "delete=bells"),
@@ -876,7 +879,7 @@ func TestAuthorizationMatrix(t *testing.T) {
 var changesAccount = map[string]bool{
 	"DELETE /api/v1/users/{id}": true, "POST /api/v1/users/{id}/password": true,
 	"DELETE /api/v1/users/{id}/sessions": true, "DELETE /api/v1/users/{id}/sessions/{session}": true,
-	"POST /api/v1/users/{id}/erase": true,
+	"POST /api/v1/users/{id}/erase": true, "POST /api/v1/users/{id}/remove": true,
 }
 
 // cell checks one cell of the matrix.

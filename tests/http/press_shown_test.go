@@ -51,7 +51,9 @@ var unshown = []exception{
 	{"/meetings/new", "date from until", "the query only identifies the form on a phone; visible fields replace it"},
 	{"/lessons/new", "first last", "these are numbers of periods, and visible fields replace them"},
 	{
-		"/admin/people/selection /admin/people/move /admin/people/leavers /admin/people/returns", "pick class",
+		"/admin/people/selection /admin/people/move /admin/people/leavers /admin/people/returns " +
+			"/admin/people/removal",
+		"pick class",
 		"the button counts the ticked people, whose list follows the form; the class is only a filter of that list",
 	},
 	{"/admin/params", allFields, "the confirmation repeats all settings, below a table of those that change"},

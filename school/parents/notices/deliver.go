@@ -113,6 +113,7 @@ func (v *view) isRight(p plan, reserved store.Notice) (bool, error) {
 // caseOf returns the values for the text of a notice.
 func (s *Sender) caseOf(v *view, p plan, n store.Notice) (c Case, err error) {
 	c = Case{Name: p.user.Name, School: v.Params().School, Day: n.Day, Zone: p.facts.Zone, Now: n.Due}
+	c.IsRemoved = p.user.Removed
 	if c.Class, err = className(v.ReadTx, n.GroupID); err != nil {
 		return c, err
 	}

@@ -239,6 +239,19 @@ func TestPupilWhoLeavesGetsNoMessageAndErasureDeletesTheNotices(t *testing.T) {
 	}))
 }
 
+func TestRemovalRetractsTheMessageAboutAnAbsence(t *testing.T) {
+	s := newSchool(t)
+	s.morning(1, 2)
+	s.runFor(10 * time.Second)
+	s.Do(attendance.RemoveUser{UserID: 1})
+	s.runUntil("08:01")
+	s.wantTaken("p2 absent")
+
+	s.Do(attendance.RemoveUser{UserID: 2})
+	s.runUntil("08:02")
+	s.wantTaken("p2 retraction")
+}
+
 func TestIdleSenderEvaluatesNoPupil(t *testing.T) {
 	s := newSchool(t)
 	s.morning(1)

@@ -107,6 +107,9 @@ type Case struct {
 	Zone attendance.Zone
 	Now  attendance.Millis // the value of {time}, unless Mark has an arrival and is not Absent
 
+	// IsRemoved reports that the pupil was entered by mistake. A child of that name may well be at school.
+	IsRemoved bool
+
 	Absences attendance.Halves // the unexcused absences in the semester, in half days
 	// Page is the address of the pupil's page, or a guardian's one-time sign-in link; "" if none opens from home.
 	Page string
@@ -129,6 +132,9 @@ func (s Settings) values(kind gateway.Kind, c Case) map[string]string {
 	clock := p.clock(minute)
 
 	status := p.status(c.Mark.Code)
+	if c.IsRemoved {
+		status = p.Text("message.status.removed")
+	}
 	if c.Mark.ArrivedAt != 0 && c.Mark.Code.IsAttending() {
 		status = p.Text("message.arrived", status, clock)
 	}

@@ -55,6 +55,7 @@ type count struct {
 	people  map[uint64]*person
 	all     Count
 	groups  map[uint64]Count
+	removed map[uint64]bool // the removed users, who count for nothing
 
 	atNight bool            // a session is open at midnight, so a record may count for another day than its own
 	steady  attendance.Span // the period in which no counted user's running session changes
@@ -134,7 +135,7 @@ func (c *Counter) ByUser() map[uint64]Count {
 func (c *count) restart(tx *store.ReadTx) (uint64, error) {
 	*c = count{
 		day: c.day, atNight: c.atNight, steady: attendance.Span{Until: attendance.MaxMillis}, loading: true,
-		people: make(map[uint64]*person), groups: make(map[uint64]Count),
+		people: make(map[uint64]*person), groups: make(map[uint64]Count), removed: tx.RemovedUsers(),
 	}
 	return tx.Meta().Seq, nil
 }
@@ -259,6 +260,10 @@ func (c *count) addEvent(tx source, e attendance.Event) error {
 	switch d := e.Detail.(type) {
 	case attendance.Tap: // a check-in or check-out
 		return c.addCheckIn(tx, e.Type, d)
+	case attendance.UserChange:
+		if c.removed[d.User.ID] { // Her removal may be undone, and her records are unread.
+			return store.ErrRebuild
+		}
 	case attendance.GroupChange:
 		if !c.atNight {
 			c.regroup(tx, e.Type, d)
@@ -365,6 +370,9 @@ func (c *count) addRecord(tx source, r attendance.Record, last attendance.Millis
 
 // change changes a person, who may be new, and updates the counts.
 func (c *count) change(tx source, id uint64, f func(*person)) {
+	if c.removed[id] {
+		return
+	}
 	if c.people[id] == nil {
 		c.people[id] = &person{groups: tx.GroupsOf(id, store.Member)}
 	}

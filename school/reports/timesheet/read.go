@@ -230,12 +230,12 @@ func staffAmong(tx *store.ReadTx, users []uint64) (staff []uint64, err error) {
 }
 
 // lists reports whether a sheet belongs in the report. It omits a sheet without any attendance code or check-in, such
-// as that of a former teacher. Two exceptions are the selected person, and the caller's own sheet if the caller may not
-// see everyone and has selected no department.
+// as that of a former teacher. A removed person needs a code. Two exceptions are the selected person, and the caller's
+// own sheet if the caller may not see everyone and has selected no department.
 func (r reader) lists(s Sheet) bool {
 	came := func(d Day) bool {
-		return slices.ContainsFunc(d.Sessions, func(s Session) bool {
-			return s.Code != 0 || s.ArrivedAt != 0 || s.IsDoubtful()
+		return slices.ContainsFunc(d.Sessions, func(x Session) bool {
+			return x.Code != 0 || !s.Removed && (x.ArrivedAt != 0 || x.IsDoubtful())
 		})
 	}
 	isOwn := r.GroupID == 0 && s.ID == r.Viewer.ID && !r.Everyone()
