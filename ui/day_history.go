@@ -40,7 +40,8 @@ type DayCheckIn struct {
 // Sighting is the mark that a roll call or a lesson has given the person.
 type Sighting struct {
 	Seen
-	Code Code
+	Code       Code
+	IsOfLesson bool // Subject is "" if that lesson was deleted
 	// Afterwards reports whether the mark was entered later. Its time is then the end of the lesson or the session.
 	Afterwards bool
 	// Unsure reports whether it is uncertain that a pupil who missed a lesson was at school.

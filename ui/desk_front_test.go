@@ -135,7 +135,7 @@ func deskPages() map[string]any {
 			Happenings: []ui.Happening{
 				{Stamp: ui.Stamp{At: at, IsOtherDay: true, By: bad, IsAtDesk: true}, Note: &notes[0], IsEdited: true},
 				{CheckIn: &ui.DayCheckIn{Kind: "in", IsByHand: true}, End: &ui.Stamp{By: bad}, Undo: ui.Undo{Seq: 1}},
-				{Sighting: &ui.Sighting{Seen: ui.Seen{Group: bad, Subject: bad, Periods: bad}, Code: ui.Absent}},
+				{Sighting: &ui.Sighting{Seen: ui.Seen{Group: bad, Subject: bad}, Code: ui.Absent, IsOfLesson: true}},
 				{Correction: &ui.Correction{In: ui.Override{At: &at}, From: ui.Late, To: ui.Present, Reason: bad}},
 			},
 			Fixes: []ui.FixForm{

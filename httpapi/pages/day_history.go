@@ -158,7 +158,9 @@ func (h happenings) sighting(o attendance.Observation) (*ui.Sighting, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &ui.Sighting{Seen: uiSeen(h.tx, seen), Code: ui.Code(o.Saw.String()), Afterwards: o.Afterwards}, nil
+	return &ui.Sighting{
+		Seen: uiSeen(h.tx, seen), Code: ui.Code(o.Saw.String()), IsOfLesson: o.LessonID != 0, Afterwards: o.Afterwards,
+	}, nil
 }
 
 // lessonRow returns the row of a lesson that has stored no mark for the pupil. Its time is the start of the lesson.

@@ -95,6 +95,14 @@ func TestDayKeepsEditedAndDeletedEntries(t *testing.T) {
 	s.wantHappenings(teacherID, "/people/3/days/"+tuesday)
 }
 
+func TestDayKeepsTheMarkOfADeletedLesson(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.mustTeach(`"missing":[4]`)
+	s.must(adminID, "DELETE /lessons/1", "")
+	s.wantWords(adminID, "/people/4/days/"+monday, "A lesson: Missed Guru 7 · X-1 Undone")
+}
+
 func TestDayKeepsTheLeaveOfOtherDaysApart(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

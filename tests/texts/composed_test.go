@@ -128,6 +128,9 @@ func ofTheDay(s *source) map[string]values {
 		"checkins.*":   kinds,
 		"clears.*":     s.from(rules, "partNames"),
 
+		"happened.kind.*": kinds,
+		"happened.roll.*": s.among(rules, "present late absent"),
+
 		"batch.*":         s.among(pages, "approve withdraw"),
 		"decider.*":       s.from("school/facts", "Decider"),
 		"leavereason.*":   reasons,
