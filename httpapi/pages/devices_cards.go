@@ -264,8 +264,11 @@ func linkCard(r *request, in *form, _ *ui.CardOwner) (next, error) {
 
 	link := people.BadgeLink{Seq: seq, User: user, Revives: in.values.Has("confirmed")}
 	replaces, err := people.LinkBadge(r.Context(), r.Caller, in.key, &r.site.cards, link)
-	if replaces {
-		return done(deskPath, "card_relinked").naming(details{user: user}), err
+	if err != nil {
+		return nil, err
 	}
-	return done(deskPath, "card_linked").naming(details{user: user}), err
+	if replaces {
+		return done(deskPath, "card_relinked").naming(details{user: user}), nil
+	}
+	return done(deskPath, "card_linked").naming(details{user: user}), nil
 }

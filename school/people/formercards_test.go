@@ -23,10 +23,13 @@ func TestReplacedCardIsKnownWhileItsHolderIsAtTheSchool(t *testing.T) {
 		for _, cards := range []*people.FormerCards{&following, new(people.FormerCards)} {
 			s.Must(s.State.View(func(tx *store.ReadTx) error {
 				u, err := cards.Holder(tx, lost)
+				if err != nil {
+					return err
+				}
 				if u.ID != want {
 					t.Errorf("%s: the former holder is %d, want %d", step, u.ID, want)
 				}
-				return err
+				return nil
 			}))
 		}
 	}

@@ -47,7 +47,10 @@ func (s pastSchool) countsOn(user uint64, day attendance.Day) bool {
 			return false, err
 		}
 		_, f, err := register.Read(user)
-		return f.IsMember(day), err
+		if err != nil {
+			return false, err
+		}
+		return f.IsMember(day), nil
 	})
 	s.Must(err)
 	return counts
