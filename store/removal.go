@@ -31,10 +31,10 @@ func (r *ReadTx) RemovedUsers() map[uint64]bool {
 func (r *ReadTx) withoutRemoved(ids []uint64) []uint64 { return slices.DeleteFunc(ids, r.IsRemoved) }
 
 // MembershipsAfterRemoval returns the memberships of a user that a removal on the day today changes, with the days
-// that remain. Those are the past days that a closed month has signed.
+// that remain. Those are the days that a closed month has signed.
 //
-// A member keeps all her groups on such a day, because a club's hours may decide her code in the class's report. A
-// teacher keeps the months that she signs.
+// A member keeps all her groups on such a past day, because a club's hours may decide her code in the class's report. A
+// teacher keeps the whole months that she signs, even if one was closed before its last day and has not ended.
 func (r *ReadTx) MembershipsAfterRemoval(user uint64, today attendance.Day) (changes []Membership, _ error) {
 	all, err := r.MembershipsOf(user)
 	if err != nil {
@@ -54,7 +54,7 @@ func (r *ReadTx) MembershipsAfterRemoval(user uint64, today attendance.Day) (cha
 
 	for i, m := range all {
 		if m.Part == Member {
-			signed[i] = asMember
+			signed[i] = asMember.Without(today.Onwards())
 		}
 		var kept attendance.DaySet
 		for _, p := range signed[i] {
@@ -62,7 +62,7 @@ func (r *ReadTx) MembershipsAfterRemoval(user uint64, today attendance.Day) (cha
 				kept = kept.With(q)
 			}
 		}
-		if kept = kept.Without(today.Onwards()); !slices.Equal(kept, m.Days) {
+		if !slices.Equal(kept, m.Days) {
 			m.Days = kept
 			changes = append(changes, m)
 		}

@@ -46,12 +46,12 @@ func enteredDuties(tx *store.ReadTx, user uint64, day attendance.Day) (duties []
 
 // Holders returns the teachers who have a kind of duty on a day, sorted by id. The state stores only each user's
 // current role. So if no current teacher had the duty on a past day, Holders returns the users who had it and now have
-// another role. A removed user remains a holder only in a closed month, whose reports she has signed.
+// another role. A removed user remains a holder only where she has signed a closed month.
 func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (all []attendance.User, err error) {
 	// Use the index to find the users with any duty that ends on the day or later.
 	var ids []uint64
 	for row := range tx.FactRowsWithRemoved(attendance.DutyFact, 0) {
-		if row.Until > day && (!tx.IsRemoved(row.Subject) || isInClosedMonth(tx, day)) {
+		if row.Until > day {
 			ids = attendance.Union(ids, []uint64{row.Subject})
 		}
 	}
@@ -69,6 +69,15 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 		if !slices.ContainsFunc(duties, func(d attendance.Duty) bool { return d.Post == kind }) {
 			continue
 		}
+		if u.Removed {
+			hasSigned, err := signedBeforeRemoval(tx, u, 0, day)
+			if err != nil {
+				return nil, err
+			}
+			if !hasSigned {
+				continue
+			}
+		}
 		if u.Role == attendance.Teacher {
 			all = append(all, u)
 		} else {
@@ -82,14 +91,32 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 	return all, nil
 }
 
-// isInClosedMonth reports whether any group has closed the month of a day.
-func isInClosedMonth(tx *store.ReadTx, day attendance.Day) bool {
+// signedBeforeRemoval reports whether a group closed the month of a day before u was removed, and u had not left by
+// that day. The group 0 stands for any group.
+func signedBeforeRemoval(tx *store.ReadTx, u attendance.User, group uint64, day attendance.Day) (bool, error) {
+	inactive, err := tx.InactiveDays(u)
+	if err != nil {
+		return false, err
+	}
+	// A month may be closed before its last day, so the days from the removal on do not count as having left.
+	removedOn, _ := tx.Params().Zone.Day(u.UpdatedAt)
+	if inactive.Overlaps(min(day, removedOn-1).Only()) {
+		return false, nil
+	}
+
 	for row := range tx.FactRows(attendance.ClosingFact, 0) {
-		if row.Until == day.Month().Until {
-			return true
+		if row.Until != day.Month().Until {
+			continue
+		}
+		f, err := tx.Fact(attendance.ClosingFact, row.ID)
+		if err != nil {
+			return false, err
+		}
+		if x, _ := f.Content.(attendance.Closing); x.At <= u.UpdatedAt && (group == 0 || x.GroupID == group) {
+			return true, nil
 		}
 	}
-	return false
+	return false, nil
 }
 
 // OnDuty returns the active teachers who have a kind of duty today, sorted by id.

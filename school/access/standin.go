@@ -83,19 +83,25 @@ func ActingTeachers(tx *store.ReadTx, class uint64, day attendance.Day) (teacher
 		if x.GroupID != class || !x.RunsClass || !(isPast || x.canTeach()) {
 			continue
 		}
-		if x.Teacher.Removed && tx.CountClosings(class, day.Month()) == 0 {
-			continue
-		}
-		inactive, err := tx.InactiveDays(x.Teacher)
+		signs, err := x.signsOn(tx, day)
 		if err != nil {
 			return nil, err
 		}
-		if !inactive.Overlaps(day.Only()) {
+		if signs {
 			teachers = append(teachers, x.Teacher)
 		}
 	}
 	slices.SortFunc(teachers, func(a, b attendance.User) int { return cmp.Compare(a.ID, b.ID) })
 	return slices.Compact(teachers), nil
+}
+
+// signsOn reports whether the stand-in's account lets her sign the class's sheets of a day.
+func (x StandIn) signsOn(tx *store.ReadTx, day attendance.Day) (bool, error) {
+	if x.Teacher.Removed {
+		return signedBeforeRemoval(tx, x.Teacher, x.GroupID, day)
+	}
+	inactive, err := tx.InactiveDays(x.Teacher)
+	return !inactive.Overlaps(day.Only()), err
 }
 
 func (x StandIn) canTeach() bool { return x.Teacher.Active && x.Teacher.Role == attendance.Teacher }
