@@ -70,3 +70,12 @@ func (a *applier) admitCheckIn(seq uint64) error {
 	}
 	return a.CloseReview(seq, out.Seq)
 }
+
+// noteUnindexed stores when the index of turned-away check-ins begins, if level raises the state to
+// attendance.UndoLevel. A regained day before that may have had a scan that nobody can find.
+func (a *applier) noteUnindexed(level uint32) error {
+	if a.Meta().Level >= attendance.UndoLevel || level < attendance.UndoLevel {
+		return nil
+	}
+	return a.NoteUnindexed()
+}

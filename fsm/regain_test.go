@@ -80,6 +80,49 @@ func TestUndoOfARemovalAcceptsTheScansOfEachDay(t *testing.T) {
 	c.wantOpenReviews(0)
 }
 
+// firstCode returns a user's code for the first session of a day.
+func (w week) firstCode(user uint64, day attendance.Day) attendance.Code {
+	w.t.Helper()
+	judged := query(w.client, func(r *store.ReadTx) ([]store.Judged, error) {
+		return r.Turnouts(day.Only(), w.now).Letters([]uint64{user})
+	})
+	return judged[0].Letters[0][0]
+}
+
+func TestRegainedDayIsUnknownIfItsScanIsLost(t *testing.T) {
+	for name, level := range map[string]uint32{
+		"rejected before the upgrade": attendance.UndoLevel - 1, "rejected by the office": attendance.UndoLevel,
+	} {
+		w := newWeekAt(t, 2, level)
+		w.setClock(w.zone.At(w.monday, 6*60+50))
+		w.do(arrivalOf(2))
+		w.now += anHour
+		w.done(attendance.DeactivateUser{UserID: 2})
+
+		tuesday, wednesday := w.monday+1, w.monday+2
+		w.setClock(w.zone.At(tuesday, 6*60+50))
+		w.do(arrivalOf(1), arrivalOf(3))
+		scan := arrivalOf(2)
+		scan.Recorded = level == attendance.UndoLevel // A check-in that has waited in a queue opens a review.
+		if seq := w.send(command(scan)).Seq; scan.Recorded {
+			w.send(command(attendance.Resolve{Seq: seq}))
+		}
+		w.wantOpenReviews(0)
+		w.now += anHour
+		w.raise(attendance.Level)
+
+		w.setClock(w.zone.At(wednesday, 6*60+50))
+		w.do(arrivalOf(1), arrivalOf(3))
+		w.now += aDay
+		w.done(attendance.PutUser{UserID: 2, Active: new(true), ActiveSince: tuesday})
+		came, stayedAway := w.firstCode(2, tuesday), w.firstCode(2, wednesday)
+		if came != attendance.Unknown || stayedAway != attendance.Absent {
+			t.Errorf("%s: the day of the scan has the code %v, and the next day %v", name, came, stayedAway)
+		}
+		w.wantValidBackup()
+	}
+}
+
 func TestSilenceIsNoAbsenceIfTheLockoutExplainsIt(t *testing.T) {
 	for _, x := range []struct {
 		hasPhone, hasRollCall bool
@@ -102,10 +145,7 @@ func TestSilenceIsNoAbsenceIfTheLockoutExplainsIt(t *testing.T) {
 		w.now += aDay
 
 		w.wantUndo(seq, "")
-		judged := query(w.client, func(r *store.ReadTx) ([]store.Judged, error) {
-			return r.Turnouts(tuesday.Only(), w.now).Letters([]uint64{2})
-		})
-		if got := judged[0].Letters[0][0]; got != x.want {
+		if got := w.firstCode(2, tuesday); got != x.want {
 			t.Errorf("%+v: the code is %v", x, got)
 		}
 	}
@@ -118,4 +158,16 @@ func TestStoredLogIndexesNoCheckInsOfInactiveUsers(t *testing.T) {
 		c.do(arrivalOf(2))
 		return c.rowsIn("turned_away")
 	})
+}
+
+func TestStoredLogNotesOnceWhenTheIndexOfInactiveUsersBegins(t *testing.T) {
+	const level = attendance.UndoLevel
+	rows := func(from, to uint32) int {
+		c := newGateAt(t, from)
+		c.done(attendance.DeactivateUser{UserID: 2})
+		c.raise(to)
+		return c.rowsIn("lockouts")
+	}
+	wantRuleChange(t, level, "0", "1", func(to uint32) any { return rows(level-2, to) })
+	wantRuleChange(t, level, "1", "0", func(from uint32) any { return rows(from, level) })
 }

@@ -92,7 +92,7 @@ func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 	if err := errors.Join(a.noteNewRules(b.Level), a.noteEarlierLeavers(b.Level)); err != nil {
 		return attendance.NoReason, err
 	}
-	if err := a.noteOlderSlips(b.Level); err != nil {
+	if err := errors.Join(a.noteOlderSlips(b.Level), a.noteUnindexed(b.Level)); err != nil {
 		return attendance.NoReason, err
 	}
 	a.SetMeta(func(m *store.Meta) { m.Level = b.Level })

@@ -53,7 +53,8 @@
 //	replaced        user, seq → the fact that the event replaced, or the person before and after its command
 //	undone          seq → its act, and the event that undid it
 //	turned_away     user, day, seq → (empty): check-ins that did not count because the account was inactive
-//	lockouts        user, seq → the time for which the account was inactive on the days that this event gave back
+//	lockouts        user, seq → the time for which the account was inactive on the days that this event gave back;
+//	                for user 0, the time before turned_away was kept
 //	photos          note, part → checksum, a part of the image of the note's photo
 //	photo_notes     note → checksum, description of its photo; it outlives the image
 //	photo_days      day of deletion, note → (empty): the photos that have an image; note 0 stands for a pending purge

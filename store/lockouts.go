@@ -9,7 +9,7 @@ import (
 
 // An undo or a backdated return gives a user back days on which her account was inactive. This file keeps what those
 // days need: the check-ins that the inactive account turned away, and the lockouts, the times for which it was inactive
-// on such days. Each row is deleted with its event. A seq is an event's sequence number.
+// on such days. Each row of a user is deleted with its event. A seq is an event's sequence number.
 
 // turned_away: user(8) day(4) seq(8)
 func keyTurnedAway(user uint64, day attendance.Day, seq uint64) []byte {
@@ -42,6 +42,27 @@ func (t *Tx) AddLockout(user uint64, s attendance.Span) error {
 	return t.put(bucketLockouts, keyPair(user, t.meta.Seq+1), attendance.EncodeRow(&s.From, &s.Until))
 }
 
+// unindexed is the user under whom the bucket lockouts has the time for which turned_away is incomplete.
+const unindexed = 0
+
+// NoteUnindexed stores that the check-ins that were turned away until now are not indexed. It stores nothing if no
+// account has been inactive.
+func (t *Tx) NoteUnindexed() error {
+	for u, err := range t.AllUsers() {
+		if err != nil {
+			return err
+		}
+		inactive, err := t.InactiveDays(u)
+		if err != nil {
+			return err
+		}
+		if len(inactive) > 0 {
+			return t.AddLockout(unindexed, attendance.Span{Until: t.meta.Clock})
+		}
+	}
+	return nil
+}
+
 func decodeLockout(v []byte) (s attendance.Span, _ error) {
 	err := attendance.DecodeRow(v, &s.From, &s.Until)
 	return s, err
@@ -58,24 +79,60 @@ func (t *Tx) dropFromLockouts(e attendance.Event) error {
 	return nil
 }
 
-// wasLockedOut reports whether a lockout may have kept a user's arrival from being recorded: she was missing from the
-// list of a roll call, or checks in by herself and could not sign in. A card scan needs neither, and counts later.
-func (r *ReadTx) wasLockedOut(user uint64, a attendance.Absence) (bool, error) {
+// lockoutDuring returns a user's first lockout that overlaps a span.
+func (r *ReadTx) lockoutDuring(user uint64, s attendance.Span) (_ attendance.Span, ok bool, _ error) {
 	for _, v := range r.rows(bucketLockouts, keySeq(user), idLen) {
 		lockout, err := decodeLockout(v)
 		if err != nil {
-			return false, fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketLockouts, err)
+			return attendance.Span{}, false, fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketLockouts, err)
 		}
-		if !lockout.Overlaps(a.Session.OnTime(r.params.Zone)) {
-			continue
+		if lockout.Overlaps(s) {
+			return lockout, true, nil
 		}
+	}
+	return attendance.Span{}, false, nil
+}
 
-		for _, group := range a.Groups {
-			if _, err := r.RollCall(group, a.Session.Day, a.Session.Number); !errors.Is(err, ErrNotFound) {
-				return err == nil, err
-			}
+// wasLockedOut reports whether a lockout may have kept a user's arrival from being recorded: her scan may have been
+// turned away for good, she was missing from the list of a roll call, or she checks in by herself and could not sign
+// in.
+func (r *ReadTx) wasLockedOut(user uint64, a attendance.Absence) (bool, error) {
+	onTime := a.Session.OnTime(r.params.Zone)
+	lockout, ok, err := r.lockoutDuring(user, onTime)
+	if err != nil || !ok {
+		return false, err
+	}
+	if _, isUnindexed, err := r.lockoutDuring(unindexed, onTime); err != nil || isUnindexed {
+		return isUnindexed, err
+	}
+	if hasCome, err := r.wasTurnedAway(user, a.Session.Arrivals(r.params.Zone)); err != nil || hasCome {
+		return hasCome, err
+	}
+
+	for _, group := range a.Groups {
+		if _, err := r.RollCall(group, a.Session.Day, a.Session.Number); !errors.Is(err, ErrNotFound) {
+			return err == nil, err
 		}
-		return r.checksInByHerself(user, attendance.UTCDay(lockout.From))
+	}
+	return r.checksInByHerself(user, attendance.UTCDay(lockout.From))
+}
+
+// wasTurnedAway reports whether a user's inactive account turned a check-in away during a span, whatever was decided
+// about it later. The office may have rejected it only because she seemed to have left.
+func (r *ReadTx) wasTurnedAway(user uint64, s attendance.Span) (bool, error) {
+	first, _ := r.params.Zone.Day(s.From)
+	last, _ := r.params.Zone.Day(s.Until)
+	for k := range r.rows(bucketTurnedAway, keyTurnedAway(user, first, 0), idLen) {
+		if dayOf(k[idLen:]) > last {
+			break
+		}
+		e, err := r.Event(seqOf(k[idLen+dayLen:]))
+		if err != nil {
+			return false, err
+		}
+		if tap, _ := e.Detail.(attendance.Tap); s.Has(tap.At) {
+			return true, nil
+		}
 	}
 	return false, nil
 }

@@ -104,6 +104,8 @@ var replayMutants = []mutant{
 	fold("sign-out-summary-id", "fsm/session.go", "a.level >= attendance.SignOutLevel"),
 	fold("replaced-fact", "fsm/fact.go", "a.level >= attendance.UndoLevel"),
 	fold("turned-away", checkin, "a.level >= attendance.UndoLevel"),
+	fold("unindexed-from", "fsm/regain.go", "a.Meta().Level >= attendance.UndoLevel"),
+	fold("unindexed-to", "fsm/regain.go", "|| level < attendance.UndoLevel"),
 	fold("reversal", checkin, "a.level < attendance.ReversalLevel"),
 	fold("exit", "store/exits.go", "level < attendance.ExitLevel"),
 }
