@@ -64,6 +64,13 @@ func badgeOf(tx *store.ReadTx, text string, card attendance.Identifier) (none at
 
 		isNumber := strings.Trim(barcode.Value, "0123456789./-") == ""
 		mayBeCard := card != none && (byCard != 0 || len(barcode.Value) >= minNewCardDigits)
+		if mayBeCard && byNumber == 0 && byCard == 0 {
+			// The number of a removed pupil stays a barcode, so that it counts if the removal is undone.
+			isRemoved, err := isRemovedNumber(tx, barcode.Value)
+			if err != nil || isRemoved {
+				return barcode, err
+			}
+		}
 		switch {
 		case byNumber != 0 && byCard != 0 && byNumber != byCard:
 			return attendance.Identifier{Kind: attendance.Ambiguous, Value: barcode.Value}, nil
@@ -76,4 +83,14 @@ func badgeOf(tx *store.ReadTx, text string, card attendance.Identifier) (none at
 		return none, problem.InvalidField("card", invalid.NotCard)
 	}
 	return card, nil
+}
+
+// isRemovedNumber reports whether a text is the pupil number of a removed user.
+func isRemovedNumber(tx *store.ReadTx, text string) (bool, error) {
+	for id := range tx.RemovedUsers() {
+		if u, err := tx.User(id); err != nil || u.HasNumber(text) {
+			return err == nil, err
+		}
+	}
+	return false, nil
 }

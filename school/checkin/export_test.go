@@ -1,0 +1,4 @@
+package checkin
+
+// BadgeOf is badgeOf, for the tests.
+var BadgeOf = badgeOf
