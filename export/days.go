@@ -276,6 +276,9 @@ func (cal calendar) firstChange(e attendance.Event) (forUser, forAll attendance.
 		cal.latest = attendance.LastDeparture(cal.latest) // A check-out counts for a session until then.
 		return none, cal.lastFinished(d.Span().From) + 1
 	case attendance.UserChange:
+		if d.User.Removed { // Her past days no longer count for her classmates' turnout.
+			return none, effect.Days.Since
+		}
 		// A new role also applies to the user's past. A deactivation changes the class lists from its day on.
 		return effect.Days.Since, cal.lastFinished(e.At)
 	case attendance.GroupChange: // A class list changes from the day of the event on.

@@ -29,7 +29,6 @@ type plan struct {
 	erased   []erasure                    // personal data to remove from earlier rows
 
 	withdrawn map[uint64]bool // ids of the records to delete
-	removed   map[uint64]bool // ids of the removed users, whose rows stay only if records refer to them
 }
 
 // member is a row of user_group_members.
@@ -61,7 +60,7 @@ func newPlan() *plan {
 	return &plan{
 		recordAt: make(map[uint64]int), lowered: make(map[uint64]firstSeen), users: make(map[uint64][]any),
 		touched: make(map[uint64]attendance.Millis), groups: make(map[uint64][]any), members: make(map[member]bool),
-		withdrawn: make(map[uint64]bool), removed: make(map[uint64]bool),
+		withdrawn: make(map[uint64]bool),
 	}
 }
 
@@ -90,13 +89,9 @@ func (p *plan) apply(e attendance.Event) {
 		} else if d.Winner != 0 && d.UpdatedAt == e.At {
 			p.lowerFirstSeen(d.Winner, newFirstSeen(d.At-d.Delta, d.FirstSeenAt, d.UpdatedAt))
 		}
-	case attendance.UserChange:
+	case attendance.UserChange: // A removed user keeps her row: the events of an undo refer to it before she returns.
 		p.users[d.User.ID] = userRow(d.User)
 		delete(p.touched, d.User.ID)
-		delete(p.removed, d.User.ID)
-		if d.User.Removed {
-			p.removed[d.User.ID] = true
-		}
 		if d.User.Erased {
 			p.erased = append(p.erased, erasure{eraseUserSQL, d.User.ID, e.Seq})
 		}
@@ -160,8 +155,6 @@ func (s firstSeen) applyTo(row []any) {
 const lowerFirstSeenSQL = `UPDATE attendances SET first_seen_at = ?, first_seen_minute = local_minute + ?, updated_at = ? ` +
 	`WHERE id = ? AND first_seen_at > ?`
 
-const removeUserSQL = `DELETE FROM users WHERE id = ? AND NOT EXISTS (SELECT 1 FROM attendances WHERE user_id = ?)`
-
 // group adds the change of a group and its members.
 func (p *plan) group(typ attendance.EventType, d attendance.GroupChange) {
 	if typ == attendance.GroupDeleted {
@@ -201,11 +194,6 @@ func (w *writer) write(ctx context.Context, tx *sql.Tx, p *plan) error {
 	}
 	for _, record := range slices.Sorted(maps.Keys(p.withdrawn)) {
 		if _, err := tx.ExecContext(ctx, `DELETE FROM attendances WHERE id = ?`, int64(record)); err != nil {
-			return err
-		}
-	}
-	for _, user := range slices.Sorted(maps.Keys(p.removed)) {
-		if _, err := tx.ExecContext(ctx, removeUserSQL, int64(user), int64(user)); err != nil {
 			return err
 		}
 	}

@@ -341,14 +341,6 @@ func (v *verification) compareUsersAndGroups(ctx context.Context) error {
 			v.compare(part.table, want[key], row, nil)
 			delete(want, key)
 		}
-		if part.table == usersTable { // A removed user has a row only if records refer to it.
-			for id := range v.plan.removed {
-				if key := fmt.Sprint(id); want[key] != nil {
-					delete(want, key)
-					t.Want--
-				}
-			}
-		}
 		// The remaining rows are missing from the target.
 		for _, key := range slices.Sorted(maps.Keys(want)) {
 			v.compare(part.table, want[key], nil, nil)

@@ -57,7 +57,7 @@ func TestErasureReachesTheExport(t *testing.T) {
 	}
 }
 
-func TestRemovedUserKeepsHerRowOnlyForHerRecords(t *testing.T) {
+func TestRemovedUserKeepsHerRowForAnUndo(t *testing.T) {
 	for _, kind := range kinds {
 		t.Run(string(kind), func(t *testing.T) {
 			t.Parallel()
@@ -76,16 +76,23 @@ func TestRemovedUserKeepsHerRowOnlyForHerRecords(t *testing.T) {
 			r := start(t, school, url)
 			r.waitForAll()
 
-			_, err = school.Do(attendance.RemoveUser{UserID: came}, attendance.RemoveUser{UserID: never})
+			removed, err := school.Do(attendance.RemoveUser{UserID: came}, attendance.RemoveUser{UserID: never})
 			must(t, err)
 			r.waitForAll()
 			r.wantEqual()
 			db := openDB(t, url, name)
-			const twins = `SELECT COUNT(*) FROM users u WHERE name = 'twin'`
-			all := queryCount(t, db, twins)
-			withRecord := queryCount(t, db, twins+` AND active = 0 AND id IN (SELECT user_id FROM attendances)`)
-			if all != 1 || withRecord != 1 {
-				t.Errorf("%d rows, %d of them inactive and with a record; want 1 and 1", all, withRecord)
+			if n := queryCount(t, db, `SELECT COUNT(*) FROM users WHERE name = 'twin' AND active = 0`); n != 2 {
+				t.Errorf("%d inactive rows, want 2", n)
+			}
+
+			_, err = school.Do(attendance.Undo{Seq: removed[1].Seq})
+			must(t, err)
+			r.waitForAll()
+			r.wantEqual()
+			const members = `SELECT COUNT(*) FROM user_group_members m JOIN users u ON u.id = m.user_id
+				WHERE u.name = 'twin' AND u.active = 1`
+			if n := queryCount(t, db, members); n != 1 {
+				t.Errorf("%d twins are back in their class, want 1", n)
 			}
 		})
 	}
