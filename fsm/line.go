@@ -158,8 +158,14 @@ func (a *applier) acceptLine(line attendance.MachineLine, shift attendance.Milli
 
 // discardLinesOf removes the lines of a user who is being erased from all bundles. u must still have its PIN.
 func (a *applier) discardLinesOf(u attendance.User) error {
-	if u.MachinePIN == "" || u.Removed { // The PIN of a removed user may be another person's by now.
+	if u.MachinePIN == "" {
 		return nil
+	}
+	if u.Removed { // Her PIN may be another person's by now.
+		_, isTaken, err := found(a.Holder(attendance.Identifier{Kind: attendance.MachinePIN, Value: u.MachinePIN}))
+		if err != nil || isTaken {
+			return err
+		}
 	}
 	pins := []string{u.MachinePIN}
 	if a.level < attendance.MemoryLevel {

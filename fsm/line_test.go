@@ -185,6 +185,23 @@ func TestErasureRemovesThePINFromEventsAndBundles(t *testing.T) {
 	}
 }
 
+func TestErasureOfARemovedUserKeepsOnlyTheLinesOfATakenPIN(t *testing.T) {
+	for _, isTaken := range []bool{false, true} {
+		c := newWall(t)
+		line := lineAt(aPIN, c.now-20*attendance.DayMillis)
+		c.upload(line)
+		c.done(attendance.RemoveUser{UserID: 2})
+		var want []attendance.MachineLine
+		if isTaken {
+			c.done(identify(3, attendance.MachinePIN, aPIN))
+			want = append(want, line)
+		}
+
+		c.done(attendance.EraseUser{UserID: 2})
+		c.wantBundle(want...)
+	}
+}
+
 func TestDecidedLinesAreForgottenWithTheirYear(t *testing.T) {
 	c := newWall(t)
 	c.keepYears(3)
