@@ -37,7 +37,7 @@ func (x *Index) candidates(tx *store.ReadTx, name string) ([]uint64, error) {
 
 func (x *Index) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
 	x.byName = make(map[uint32][]uint64)
-	for u, err := range tx.UsersWithRemoved() { // A closed month keeps its labels.
+	for u, err := range tx.UsersWithRemoved() { // Where a removed pupil still appears, she gets the label.
 		if err != nil {
 			return 0, err
 		}

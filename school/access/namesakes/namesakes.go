@@ -73,7 +73,7 @@ func (x *Index) Find(tx *store.ReadTx, id uint64, name string, among Among) (s S
 // includes reports whether other has the same name as pupil, and belongs to the selection. Past, current and planned
 // classmates all count. If either pupil has never had a group, they count as classmates as long as other is active.
 func (among Among) includes(tx *store.ReadTx, pupil, other attendance.User) (bool, error) {
-	if !isPupil(other) || names.Key(other.Name) != names.Key(pupil.Name) {
+	if !isPupil(other) || other.Removed || names.Key(other.Name) != names.Key(pupil.Name) {
 		return false, nil
 	}
 	if among == School && other.Active {
