@@ -253,7 +253,7 @@ func TestPeoplePages(t *testing.T) {
 		}
 	}
 	w.wantPage(w.postForm(adminID, "/admin/people", "key="+key1+"&name=D&email=ANI@sekolah.test&role=student"), http.StatusConflict,
-		"Alamat ini milik orang lain", `id="wrong-email"`, `value="ANI@sekolah.test"`)
+		"alamat ini milik Ani", `id="wrong-email"`, `value="ANI@sekolah.test"`)
 	form := "key=" + key2 + "&name=+Dewi+&email=dewi@sekolah.test&role=student&password=rahasia+sekali"
 	page := w.wantDone(w.postForm(adminID, "/admin/people", form), "/admin/people/7", "person_added")
 	wantParts(t, page, "Dewi", "Data orang baru sudah disimpan. <strong>Dewi</strong>", "siswa")

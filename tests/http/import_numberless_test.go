@@ -143,7 +143,7 @@ func TestFormReadsNumbersAsAnImportDoes(t *testing.T) {
 	w.wantPage(w.get(adminID, "/admin/people/new"), http.StatusOK, "NIS (boleh kosong)")
 
 	hana := w.addPupil("Hana", attendance.NIS, "2627009")
-	w.wantPage(add("Hana", "2627.009"), http.StatusConflict, "milik orang lain", `value="2627.009"`)
+	w.wantPage(add("Hana", "2627.009"), http.StatusConflict, "ini milik Hana", `value="2627.009"`)
 
 	for i, nis := range []string{"-", "-", "0", "belum ada"} {
 		w.want(add("Dewi", nis), http.StatusSeeOther, "")
