@@ -118,17 +118,6 @@ type Person struct {
 	NonTeaching bool // the role is teacher, and the person enters no lessons
 }
 
-// WhyInactive returns the state of a person who is not active: erased, removed or inactive.
-func (p Person) WhyInactive() string {
-	switch {
-	case p.Erased:
-		return "erased"
-	case p.Removed:
-		return "removed"
-	}
-	return "inactive"
-}
-
 // PersonAccount is the part of a person's page that only administrators see.
 type PersonAccount struct {
 	PersonForm

@@ -249,7 +249,7 @@ func TestRemovalRetractsTheMessageAboutAnAbsence(t *testing.T) {
 
 	s.Do(attendance.RemoveUser{UserID: 2})
 	s.runUntil("08:02")
-	s.wantTaken("p2 retraction")
+	s.wantTaken("p2 was reported because of a wrong entry in our list of pupils")
 }
 
 func TestIdleSenderEvaluatesNoPupil(t *testing.T) {
