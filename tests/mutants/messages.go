@@ -18,7 +18,7 @@ var messageMutants = []mutant{
 	messageMutant("paper-in-silence", "an A from a roll on paper has no open item", "TestAbsenceThatArises",
 		edit{notices + "watch.go", "if isRunning || w.recent.has(", "if isRunning && w.recent.has("}),
 	messageMutant("old-message-retracted", "an upgrade retracts the messages of last week", "TestUpgrade",
-		edit{notices + "plan.go", "p.now > p.closes(key.Session)", "p.now < 0"}),
+		edit{notices + "plan.go", "p.now > closes && !p.isTakenBack", "p.now < 0 && !p.isTakenBack"}),
 	messageMutant("gate-trusted", "a dead gate holds no message", "TestMornings",
 		edit{notices + "hold.go", "if g.isUsedBy(t, hasHabits) {", "if g.isUsedBy(t, hasHabits) && false {"}),
 	messageMutant("everything-held", "no message leaves by itself", "TestMornings",

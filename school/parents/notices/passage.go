@@ -107,7 +107,7 @@ func (p plan) isMisreported(passage store.Notice) bool {
 		absent := attendance.NoticeKey{
 			UserID: p.user.ID, Day: p.day, Session: passage.Session, About: attendance.Absent, Phone: passage.Phone,
 		}
-		return m.ArrivedAt == 0 && !p.callsFor(absent)
+		return m.ArrivedAt == 0 && !p.callsFor(absent) && !p.find(absent).MayHaveArrived()
 	}
 	// A pupil who has returned has no departure either, but has a check-in from that time on.
 	isSince := func(r attendance.Sighting) bool { return r.At >= passage.Due }

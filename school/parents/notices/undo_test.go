@@ -58,6 +58,21 @@ func TestUndoneArrivalIsRetracted(t *testing.T) {
 	s.wantPassages("p1 in 06:40", "p1 is not recorded as present yet, and may still come", "p1 in 06:50")
 }
 
+func TestArrivalThatAnAbsenceHasCorrectedIsNotRetractedAgain(t *testing.T) {
+	s := newFollowedSchool(t, []uint64{1})
+	s.jump("06:40")
+	entry := s.DoAs(office, attendance.CheckIn{UserID: 1, Kind: attendance.In})
+	s.arrive(allBut(1)...)
+	s.runUntil("06:45")
+	s.jump("08:05")
+	s.undo(entry.Seq)
+	s.miss(1)
+	s.runUntil("08:15")
+	s.note(1, attendance.Sick, attendance.Approved)
+	s.runUntil("08:25")
+	s.wantPassages("p1 in 06:40", "p1 absent", "p1 is recorded as sick")
+}
+
 func TestUndoneCheckOutIsRetracted(t *testing.T) {
 	s := newFollowedSchool(t, []uint64{1})
 	s.jump("06:50")
