@@ -103,7 +103,7 @@ func secondOf(name string) string { return name + " 2" }
 // listing is a person's row in a download.
 type listing struct {
 	attendance.User
-	cells map[string]string // the texts that are the same in all languages, by field
+	cells map[string]string // the texts in a form that is the same in all languages, by field
 }
 
 func readListing(tx *store.ReadTx, u attendance.User) (listing, error) {
@@ -113,7 +113,8 @@ func readListing(tx *store.ReadTx, u attendance.User) (listing, error) {
 		return listing{}, err
 	}
 
-	cells := map[string]string{nameField: u.Name, referenceField: referenceOf(u)}
+	cells := neutralTexts(u, u.Active)
+	cells[nameField] = u.Name
 	for _, id := range u.Identifiers() {
 		cells[id.Kind.String()] = id.Value
 	}
@@ -130,6 +131,7 @@ func readListing(tx *store.ReadTx, u attendance.User) (listing, error) {
 			cells[phone] = g.Phone.Display()
 		}
 	}
+	cells[referenceField] = referenceOf(u) + "-" + stampOf(cells)
 	return listing{u, cells}, nil
 }
 

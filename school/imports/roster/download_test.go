@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -253,9 +254,10 @@ func TestDownloadListsAPersonAndNoSecret(t *testing.T) {
 
 	const want = "Name,NIS,NISN,Class,Sex,Role,Status,Group,NIP,Email,User name,Card number,Machine PIN," +
 		"Father's name,Father's number,Mother's name,Mother's number,hadir ID\r\n" +
-		"'=1+1,0042,,7A,Female,student,active,,,,,,,,,Sri,0812-3456-7890,H2-332226\r\n" +
-		"Administrator,,,,,admin,active,,,admin@sekolah.test,,,,,,,,H1-553211\r\n"
-	if got := s.csv(); got != want {
+		"'=1+1,0042,,7A,Female,student,active,,,,,,,,,Sri,0812-3456-7890,H2-332226-STAMP\r\n" +
+		"Administrator,,,,,admin,active,,,admin@sekolah.test,,,,,,,,H1-553211-STAMP\r\n"
+	stamp := regexp.MustCompile(`[A-Z2-7]{21}`)
+	if got := stamp.ReplaceAllString(s.csv(), "STAMP"); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }

@@ -22,6 +22,8 @@ import (
 // Each line has a reference to its person, because nothing else tells two classmates named Budi without a number apart.
 // A cell that still shows what is stored counts as empty. For example, the class 7A does not cancel a planned move to
 // 8A, and the stored name "1. Ani" keeps what looks like a running number.
+//
+// The reference ends with a stamp (stamp.go), which tells an edited cell from one that is only out of date.
 
 // referenceOf returns the reference to a user, such as H57-204816. It consists of the id and a checksum, which includes
 // the time of creation. So a mistyped reference matches no user, and neither does one from another school.
@@ -70,19 +72,27 @@ func plain(text string) string { return norm.NFC.String(unwrap(disarmed.ReplaceA
 func (p *planner) recognize(entries []entry) error {
 	for i := range entries {
 		e := &entries[i]
-		u := p.stored.byReference(e.texts[referenceField])
+		reference, downloaded := cutStamp(e.texts[referenceField])
+		u := p.stored.byReference(reference)
 		if u == nil {
 			continue
 		}
-		stored, err := readListing(p.tx, *u)
+		stored, err := readListing(p.tx, u.WithoutPlaceholders())
 		if err != nil {
 			return err
 		}
 
+		outdated, hasConflict := e.outdatedParts(stored, downloaded)
 		isCorrected := sameName(u.Name, e.user.Name) || isRespelled(u.Name, e.user.Name) && !e.differsFrom(u)
-		if isCorrected || e.repeats(stored, nameField) {
+		if isCorrected || e.repeats(stored, nameField) || slices.Contains(outdated, nameField) {
 			e.person = u
+			e.refresh(stored, outdated)
 			e.dropUnedited(stored)
+		} else if len(outdated) > 0 { // The line may still match the person by a number.
+			hasConflict = true
+		}
+		if hasConflict {
+			e.wrong = cmp.Or[error](e.wrong, errChangedSince)
 		}
 	}
 	return nil
@@ -105,6 +115,9 @@ var numberFields = func() []string {
 	return all
 }()
 
+// classFields are the fields from which a line gets its classes.
+var classFields = []string{classField, yearField, sectionField, yearClassField, homeroomField, dutyField}
+
 // dropUnedited removes each part of a line that repeats the stored person, together with its warnings.
 func (e *entry) dropUnedited(stored listing) {
 	// drops reports whether a part is unedited, and then removes its warnings.
@@ -126,7 +139,7 @@ func (e *entry) dropUnedited(stored listing) {
 		e.guardians = nil
 	}
 	// The groups stay after a change of class, because a pupil must then join a second class again.
-	if !e.isSheetClass && drops(classField, yearField, sectionField, yearClassField, homeroomField, dutyField) {
+	if !e.isSheetClass && drops(classFields...) {
 		e.classes, e.classCell = nil, ""
 		e.wrongClass, e.lostClass = nil, false
 		e.hasClassColumn, e.keepsClasses = false, true
