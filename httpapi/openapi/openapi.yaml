@@ -3160,7 +3160,7 @@ paths:
         Reverts the changes of the preview with new events. Repeating the request is harmless, and finishes an undo that
         was interrupted. In a closed month, it needs an administrator and a reason, and stores a new revision.
       x-access: {teacher: group, admin: all}
-      x-problems: [month_closed, own_case, partly_done]
+      x-problems: [month_changed, month_closed, own_case, partly_done]
       parameters:
         - {$ref: '#/components/parameters/ActSeq'}
         - {$ref: '#/components/parameters/IdempotencyKey'}

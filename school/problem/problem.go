@@ -72,6 +72,7 @@ const (
 	CodeNoPromotion     Code = "no_promotion"
 	CodeJobAway         Code = "job_unavailable"
 	CodeMonthClosed     Code = "month_closed"
+	CodeMonthChanged    Code = "month_changed"
 	CodeManyDays        Code = "too_many_days"
 	CodeLessonExists    Code = "lesson_exists"
 	CodeLessonsOff      Code = "lessons_off"
@@ -125,6 +126,7 @@ var meanings = map[Code]meaning{
 	CodeNoSpace:         {status: 507, title: "Not enough disk space"},
 	CodeNotNow:          {status: 409, title: "Not possible in the present state"},
 	CodeMonthClosed:     {status: 403, title: "The month is closed"},
+	CodeMonthChanged:    {status: 409, title: "A closed month must be closed again first"},
 	CodeLessonsOff:      {status: 409, title: "Lessons are off"},
 	CodeClub:            {status: 409, title: "A club has meetings instead of roll calls"},
 	CodePhotosOff:       {status: 409, title: "Photos are off"},

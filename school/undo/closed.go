@@ -93,39 +93,80 @@ type revisions struct {
 // A month that only an even earlier step has changed stays a draft, until an administrator closes it again.
 const maxStepGap = 50_000
 
-// readRevisions returns the revisions that an undo needs. last is the seq of its last step. It returns none if that
-// step has no reason, because a change in a closed month requires one.
+// readRevisions returns the revisions that an undo needs. last is the seq of its last step. It returns none if no step
+// has a reason, because a change in a closed month requires one.
 func readRevisions(s *access.Scope, last uint64) (recap.Cause, []recap.Selection, error) {
 	decision, err := s.Event(last)
-	step, _ := decision.Detail.(attendance.UndoStep)
-	if err != nil || step.Reason == "" || s.Viewer.Role != attendance.Admin {
+	if err != nil || s.Viewer.Role != attendance.Admin {
 		return recap.Cause{}, nil, err
 	}
+	step, _ := decision.Detail.(attendance.UndoStep)
 	act, err := s.ActOf(step.Act)
 	if err != nil {
 		return recap.Cause{}, nil, err
 	}
+	r, err := readSteps(s, act, last)
+	if err != nil || r.Reason == "" {
+		return recap.Cause{}, nil, err
+	}
+	return r.Cause, r.list(), nil
+}
 
+// readSteps returns what the steps of an act's undo have changed up to the event last, with their newest reason. The
+// rest of an interrupted undo has no reason if only the earlier steps have changed a closed month.
+func readSteps(s *access.Scope, act store.Act, last uint64) (revisions, error) {
 	r := revisions{closedMonths: newClosedMonths(s)}
-	r.Reason = input.Shorten(step.Reason, attendance.MaxName-len("…")) // A revision has less room.
 	r.Unsigned = make(map[uint64]attendance.DaySet)
 	r.since, _ = s.Params().Zone.Day(act.At)
+
+	decision := attendance.Event{Seq: last}
 	for seq := last; seq > act.ID && decision.Seq-seq <= maxStepGap; seq-- {
 		e, err := s.Event(seq)
 		if err != nil {
-			return recap.Cause{}, nil, err
+			return revisions{}, err
 		}
-		if earlier, _ := e.Detail.(attendance.UndoStep); earlier.Act == act.ID {
-			decision = e
+		if step, _ := e.Detail.(attendance.UndoStep); step.Act == act.ID {
+			decision, r.Reason = e, cmp.Or(r.Reason, step.Reason)
 		} else if IsPartOf(decision, e) {
 			err = r.addEvent(e)
 		}
 		if err != nil {
-			return recap.Cause{}, nil, err
+			return revisions{}, err
 		}
 	}
+	r.Reason = input.Shorten(r.Reason, attendance.MaxName-len("…")) // A revision has less room.
 	r.Users = attendance.Union(r.Users, nil)
-	return r.Cause, r.list(), nil
+	return r, nil
+}
+
+// hasOtherChanges reports whether a closed month of a plan differs from its last revision for a person whom the undo
+// does not concern. The undo's revision would sign that change under a wrong reason. Closing by hand afterwards is no
+// substitute, because it keeps the signed absences that the undo has taken back.
+func (p Plan) hasOtherChanges(s *access.Scope) (bool, error) {
+	if len(p.Closed) == 0 {
+		return false, nil
+	}
+	earlier, err := readSteps(s, p.Act.Act, s.Meta().Seq)
+	if err != nil {
+		return false, err
+	}
+
+	users := earlier.Users
+	for _, c := range p.Changes {
+		if c.Stays {
+			continue
+		}
+		concerned := attendance.Effect{Users: []uint64{c.UserID}, Days: p.Days}
+		if c.What == RollCall {
+			concerned.Users, concerned.Groups = nil, []uint64{c.GroupID}
+		}
+		more, err := s.UsersOf(concerned)
+		if err != nil {
+			return false, err
+		}
+		users = append(users, more...)
+	}
+	return recap.HaveChangedBeyond(s, p.Closed, users)
 }
 
 // IsPartOf reports whether e is about a change that a step of an undo has reverted. e must precede the step's decision.

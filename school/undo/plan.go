@@ -15,6 +15,8 @@ type Plan struct {
 	Act
 	Changes []Change
 	Closed  []recap.Selection // the closed months that the undo affects
+
+	needsClosing bool // one of them must be closed again first
 }
 
 // Change is one thing that an undo reverts, or that stays.
@@ -64,10 +66,15 @@ func Read(s *access.Scope, seq uint64) (Plan, error) {
 	if err != nil {
 		return Plan{}, err
 	}
-	return plan(s, act)
+	p, err := plan(s, act)
+	if err != nil {
+		return Plan{}, err
+	}
+	p.needsClosing, err = p.hasOtherChanges(s)
+	return p, err
 }
 
-// plan implements Read for an act that the caller may see.
+// plan returns the changes and the closed months of an act that the caller may see.
 func plan(s *access.Scope, act Act) (Plan, error) {
 	reverts, err := s.PlanUndo(act.Act)
 	if err != nil {

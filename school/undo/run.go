@@ -37,10 +37,16 @@ func Prepare(ctx context.Context, c *access.Caller, seq uint64) (p Plan, err err
 	return p, err
 }
 
-// Check returns a problem unless a request has a valid reason, or needs none.
+var errMonthChanged = problem.New(problem.CodeMonthChanged,
+	"The results of other people differ from its last revision. Close that month again first.")
+
+// Check returns a problem if a request lacks a valid reason, or if the undo could not revise its closed months.
 func (p Plan) Check(r Request) error {
 	if len(p.Closed) > 0 && r.Reason == "" {
 		return problem.InvalidField("reason", invalid.Missing)
+	}
+	if p.needsClosing {
+		return errMonthChanged
 	}
 	return attendance.CheckText("reason", r.Reason, attendance.MaxText)
 }

@@ -222,6 +222,63 @@ func TestRetryStoresTheMissingRevision(t *testing.T) {
 	})
 }
 
+// The first step reverts only pupils of the closed month, and the second only people without a class.
+func TestResumedUndoKeepsTheReasonOfItsEarlierSteps(t *testing.T) {
+	schooltest.EachFault(t, func(base *schooltest.School, inject func(func())) {
+		s := setUp(base)
+		c := s.Caller(admin)
+		c.IsSelf(admin)
+		c.BeginAct(attendance.ImportAct, "job")
+		var newest uint64
+		for i := range 60 {
+			put := attendance.PutUser{Name: fmt.Sprint("Siswa ", i), Role: attendance.Student, Active: new(true)}
+			created, err := c.Step(s.T.Context(), put)
+			s.Must(err)
+			newest = created.Outcome.ID
+		}
+		join := attendance.Join{GroupID: classA, Users: []uint64{newest}, DayRange: monday.Onwards()}
+		joined, err := c.Step(s.T.Context(), join)
+		s.Must(err)
+		s.closeNovember()
+
+		request := undo.Request{Seq: joined.Outcome.Seq, Reason: "wrong list"}
+		c = s.Caller(admin)
+		inject(func() { _ = undo.Run(s.T.Context(), c, "first", request) }) // The retry must mend any outcome.
+		rest, err := s.read(admin, request.Seq)
+		s.Must(err)
+		if len(rest.Closed) == 0 {
+			request.Reason = "" // The page asks for none.
+		}
+		s.Must(s.run(admin, request.Seq, request.Reason))
+
+		if all := s.revisions(classA); len(all) != 2 || all[1].Reason != "wrong list" {
+			s.T.Errorf("got %d revisions, want 2 with the reason", len(all))
+		}
+	})
+}
+
+func TestUndoWaitsUntilOtherChangesOfAClosedMonthAreSigned(t *testing.T) {
+	s := setUp(schooltest.New(t))
+	late := attendance.Correction{UserID: ani, Day: monday, Session: 1, Code: attendance.Late, Reason: "bus"}
+	seq := s.DoAs(by(admin), attendance.PutFact{Content: late}).Seq
+	s.closeNovember()
+	late.UserID = budi
+	s.Put(late)
+
+	before := s.Entries()
+	err := s.run(admin, seq, "wrong pupil")
+	if !problem.IsCode(err, problem.CodeMonthChanged) || s.Entries() != before {
+		t.Fatalf("got %v and %d log entries, want month_changed and none", err, s.Entries()-before)
+	}
+	month := recap.Selection{GroupID: classA, Days: monday.Month(), View: recap.Days}
+	_, err = recap.Close(t.Context(), s.Caller(admin), month, "Budi was late")
+	s.Must(err)
+	s.Must(s.run(admin, seq, "wrong pupil"))
+	if all := s.revisions(classA); len(all) != 3 || all[2].Reason != "wrong pupil" {
+		t.Errorf("got %d revisions, want 3 with the reason", len(all))
+	}
+}
+
 func TestUndoneMoveRevisesBothClasses(t *testing.T) {
 	s := setUp(schooltest.New(t))
 	c := s.Caller(admin)

@@ -232,3 +232,18 @@ func Revise(ctx context.Context, c *access.Caller, cause Cause, months []Selecti
 	}
 	return nil
 }
+
+// HaveChangedBeyond reports whether [Revise] would skip one of the finished months, because the results of people other
+// than the users have changed.
+func HaveChangedBeyond(s *access.Scope, months []Selection, users []uint64) (bool, error) {
+	for _, sel := range months {
+		sheets, err := ReadEach(s, sel, func() error { return nil })
+		if err != nil {
+			return false, err
+		}
+		if x := sheets[0]; x.HasChanged() && !x.IsUnfinished() && x.differsBeyond(users) {
+			return true, nil
+		}
+	}
+	return false, nil
+}
