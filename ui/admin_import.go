@@ -56,6 +56,8 @@ type Report struct {
 	DryRun, CanApply bool
 	// IsOutdated reports whether this preview replaces one that the user has confirmed, because the school has changed.
 	IsOutdated bool
+	// IsPartial reports whether this preview is the rest of an interrupted import, which may have stored a part.
+	IsPartial bool
 	// Role is the role of the people in the file: "student", "teacher", or "" for a list of both.
 	Role string
 	On   time.Time // first day in the new classes

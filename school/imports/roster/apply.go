@@ -42,16 +42,21 @@ type run struct {
 	progress func(done, of int)
 	hashing  chan struct{} // a semaphore with maxHashing slots
 
-	impact    classlist.Impact // how the plan changes the class lists of past days
-	job       string           // its id, which names the act that all its commands form
-	isResumed bool             // an earlier run of the job has made changes
+	impact  classlist.Impact // how the plan changes the class lists of past days
+	job     string           // its id, which names the act that all its commands form
+	resumed uint64           // the id of that act, if an earlier run of the job has begun it
+	// mayHaveBegun reports that an earlier run has made changes, or that this cannot be ruled out.
+	mayHaveBegun bool
 }
 
 // makePlan compares a file with the state.
 func (r *run) makePlan(ctx context.Context, file *parser) error {
 	_, err := r.caller.Read(ctx, r.consistency(), func(tx *access.Scope) (err error) {
 		today := r.today(tx)
-		r.On, r.isResumed = cmp.Or(r.On, today), r.actID(tx) != 0
+		r.On, r.resumed = cmp.Or(r.On, today), r.actID(tx)
+		if r.mayHaveBegun, err = r.findEarlierRun(tx); err != nil {
+			return err
+		}
 		if r.plan, err = newPlan(tx.ReadTx, r.caller.User.ID, today, r.Options, file); err != nil {
 			return err
 		}
@@ -65,6 +70,25 @@ func (r *run) makePlan(ctx context.Context, file *parser) error {
 // know acts.
 func (r *run) actID(tx *access.Scope) uint64 {
 	return tx.ActNamed(r.caller.Principal(), attendance.NameAct(attendance.ImportAct, r.job))
+}
+
+// findEarlierRun reports whether an earlier run of the job may have made changes. While the cluster does not know acts,
+// any change that the job's owner has made since the request counts.
+func (r *run) findEarlierRun(tx *access.Scope) (bool, error) {
+	if r.DryRun || tx.Meta().Level >= attendance.UndoLevel {
+		return r.resumed != 0, nil
+	}
+	for seq := tx.Meta().Seq; seq > 0; seq-- {
+		switch e, err := tx.Event(seq); {
+		case errors.Is(err, store.ErrNotFound):
+			return false, nil
+		case err != nil || e.Index <= r.MinIndex:
+			return false, err
+		case e.Principal == r.caller.Principal():
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // applyAsAct is like apply, but the changes form one act, whose id it adds to the report.

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/school/undo"
 )
@@ -51,4 +52,28 @@ func TestInterruptedImportIsUndoneWholeAndCanBeImportedAgain(t *testing.T) {
 			s.T.Errorf("the second import has left %s", summaryOf(rest))
 		}
 	})
+}
+
+// The first run stops after Ani. Gita then loses her role, so the rest of the file would need another confirmation.
+func TestResumedImportThatWaitsReportsItsImportedPart(t *testing.T) {
+	const part = "nama,username,peran\nAni,ani,siswa\n"
+	const admins = "nama,username,peran\nGita,gita,admin\nAdi,adi,admin\n"
+	s := schooltest.New(t)
+	admin := s.AddUser("Admin", attendance.Admin)
+	before, err := runImport(s, admin, admins, spec{Secret: []byte("before")})
+	s.Must(err)
+	how := spec{Secret: []byte("job")}
+	begun, err := runImport(s, admin, part, how)
+	s.Must(err)
+	s.Do(attendance.PutUser{UserID: before.Items[0].ID, Role: attendance.Teacher})
+
+	how.Confirmed = &classlist.Confirmation{}
+	for job, seq := range map[string]uint64{"job": begun.Seq, "not begun": 0} {
+		how.Secret = []byte(job)
+		r, err := runJob(s, admin, part+"Gita,gita,admin\n", how)
+		s.Must(err)
+		if !r.DryRun || r.IsPartial != (job == "job") || r.Seq != seq {
+			t.Errorf("%s: dry run %t, partial %t, seq %d, want seq %d", job, r.DryRun, r.IsPartial, r.Seq, seq)
+		}
+	}
 }

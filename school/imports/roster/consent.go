@@ -137,7 +137,7 @@ func (r *run) isOutdated() bool {
 	if !r.hasPreview() {
 		return false
 	}
-	return !r.isResumed && r.digest() != r.Plan || len(r.needs()) > 0 || !r.Confirmed.Covers(r.impact)
+	return r.resumed == 0 && r.digest() != r.Plan || len(r.needs()) > 0 || !r.Confirmed.Covers(r.impact)
 }
 
 // refuseUnconfirmed refuses the rows that cause an unmet need, so that an API client that checks only the number of

@@ -91,6 +91,9 @@ type Result struct {
 	// IsOutdated reports that the job was to apply a preview, but the school has changed since. The result is then the
 	// new preview, as with KeepFile.
 	IsOutdated bool `json:"outdated,omitempty"`
+	// IsPartial reports that the job has become a dry run, although an earlier run may have imported a part of the
+	// file. Seq then addresses that part, if it can be undone.
+	IsPartial bool `json:"partial,omitempty"`
 
 	// The rest is set only with KeepFile.
 	File []byte `json:"file,omitempty"`
@@ -158,7 +161,7 @@ func (m *Importer) Recheck(ctx context.Context, c *access.Caller, dryRun jobs.Jo
 
 // Confirm starts the import that a dry run with KeepFile has checked. A second call returns the same job, unless that
 // has failed. It returns an error unless the consent covers the dry run. If the import would differ from the dry
-// run, it changes nothing, and its result is the new preview.
+// run, it changes nothing more, and its result is the new preview.
 func (m *Importer) Confirm(ctx context.Context, c *access.Caller, dryRun jobs.Job, given Consent) (jobs.Job, error) {
 	result, s, err := m.kept(ctx, c, dryRun)
 	if err != nil {
@@ -281,12 +284,13 @@ func (m *Importer) Run(
 
 	// Make the changes, and report them.
 	result := Result{FileName: r.FileName, IsOutdated: isOutdated, Report: Report{
-		Needs: needs, Questions: r.questions, Homerooms: r.homerooms,
+		Needs: needs, Questions: r.questions, Homerooms: r.homerooms, Seq: r.resumed,
 		DryRun: r.DryRun, On: r.On.String(), Rows: len(r.rows), Active: r.active, Items: []Row{}, Impact: r.impact,
 		Sheets: file.sheets, Tables: file.tables, Columns: file.columns, IgnoredColumns: file.ignoredColumns(),
 		IgnoredSheets: file.ignoredSheets, SkippedRows: slices.Concat(file.skipped, r.leavers),
 		Warnings: slices.Concat(file.question(), file.warnings, r.warnings), PhoneColumns: file.phoneColumns,
 	}}
+	result.IsPartial = r.DryRun && r.mayHaveBegun
 	if err := r.applyAsAct(ctx, &result.Report); err != nil {
 		return out, fmt.Errorf("import stopped early: %w", err)
 	}
