@@ -180,8 +180,8 @@ func (s *livedSchool) importPupils() {
 		const list = "nama,nis,kelas,no hp ortu\n%c%cni Contoh,%d,X-%d,08100001%04d\n"
 		class := livedClasses[i%len(livedClasses)]
 		s.api.Jobs.(promptJobs).forget()
-		s.must(adminID, "POST /imports", fmt.Sprintf(list, 'A'+i/26, 'a'+i%26, 260000+i, class, i),
-			"Content-Type", "text/csv")
+		file := fmt.Sprintf(list, 'A'+i/26, 'a'+i%26, 260000+i, class, i)
+		s.must(adminID, "POST /imports?matches="+url.QueryEscape(`{"*":"new"}`), file, "Content-Type", "text/csv")
 		s.pupils[class] = append(s.pupils[class], uint64(livedFirstPupil+i))
 	}
 	s.wantWords(adminID, "/admin/groups", "3 classes · 87 pupils")

@@ -736,7 +736,7 @@ var mutants = append([]mutant{
 	{
 		name: "import-unconfirmed", breaks: "the page deactivates much of a school without a second confirmation",
 		edits: []edit{{"school/imports/roster/importer.go", "!slices.Contains(given.Accepted, need)", "false"}},
-		pkgs: []string{"./tests/http"}, run: "TestDeactivatingAFifthNeedsASecondConfirmation",
+		pkgs:  []string{"./tests/http"}, run: "TestDeactivatingAFifthNeedsASecondConfirmation",
 	},
 	{
 		name: "import-resets-passwords", breaks: "a second import resets the passwords that people have chosen",
