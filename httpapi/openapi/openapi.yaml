@@ -3181,8 +3181,8 @@ paths:
             application/json: {schema: {$ref: '#/components/schemas/Undo'}}
         '202':
           description: >-
-            The act concerns more than 1,000 people, so a job was started. When it has ended, the preview shows whether
-            the act is undone.
+            The act concerns more than 1,000 people, so a job was started. Its result is the act, or the problem that
+            stopped the undo.
           headers: {Location: {$ref: '#/components/headers/Location'}}
           content:
             application/json: {schema: {$ref: '#/components/schemas/Job'}}
@@ -4620,15 +4620,15 @@ paths:
       operationId: getJobsJobResult
       tags: [Jobs]
       summary: Get the result of a job
-      description: The file of a report, or the outcome of each line of an import.
+      description: The file of a report, the outcome of each line of an import, or the act of an undo.
       x-access: {admin: allowed}
       x-problems: [job_unavailable, not_done]
       parameters: [{name: job, in: path, required: true, description: Id of the job., schema: {type: string}}]
       responses:
         '200':
           description: >-
-            The outcome of each imported line, the number of a machine's lines that still await a decision, or a report
-            file.
+            The outcome of each imported line, the number of a machine's lines that still await a decision, an undone
+            act, or a report file.
           headers:
             Content-Disposition: {$ref: '#/components/headers/Content-Disposition'}
             X-Hadir-Seq: {$ref: '#/components/headers/X-Hadir-Seq'}
@@ -4639,6 +4639,7 @@ paths:
                   - {$ref: '#/components/schemas/Import'}
                   - {$ref: '#/components/schemas/BundleResult'}
                   - {$ref: '#/components/schemas/MachineFile'}
+                  - {$ref: '#/components/schemas/Undo'}
             text/csv: {schema: {type: string}, example: "id,user_id,name,…\r\n10482,7,Ani,…\r\n"}
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string}, example: 'PK…'}
         default: {$ref: '#/components/responses/Problem'}

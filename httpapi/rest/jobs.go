@@ -150,7 +150,7 @@ func (a *API) getJobResult(r *auth.Request) error {
 	case webhook.JobKind:
 		return problem.NotFound("A delivery has no result.")
 	case bulk.JobKind:
-		return problem.NotFound("The page that has started the job shows its result.")
+		return a.sendUndoResult(r, id)
 	case machines.FileJobKind:
 		result, err := a.Machines.FileResult(r.Context(), id)
 		if err != nil {

@@ -5,10 +5,12 @@ import (
 	"net/http"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/bulk"
+	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/school/undo"
 )
@@ -73,7 +75,25 @@ func getUndo(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
+	return sendUndo(r, how, seq)
+}
 
+// sendUndoResult sends the state of the act that a bulk job has undone, or the problem that has stopped the job.
+func (a *API) sendUndoResult(r *auth.Request, job string) error {
+	outcome, err := bulk.ReadOutcome(r.Context(), a.Jobs, r.Caller, job)
+	if err != nil {
+		return admin.JobProblem(err)
+	}
+	if outcome.Kind != bulk.UndoAct {
+		return problem.NotFound("The page that has started the job shows its result.")
+	}
+	if outcome.Err != nil {
+		return outcome.Err
+	}
+	return sendUndo(r, cluster.Read{MinIndex: r.Caller.Trace().Index}, outcome.Act)
+}
+
+func sendUndo(r *auth.Request, how cluster.Read, seq uint64) error {
 	var p undo.Plan
 	if _, err := r.Read(how, func(s *access.Scope) (err error) {
 		p, err = undo.Read(s, seq)

@@ -63,7 +63,8 @@ type Outcome struct {
 	Kind Kind
 	Err  error `json:"-"`
 
-	SomeStayed bool // a promotion has left out pupils who move up on another day; also valid with Err
+	Act        uint64 // the seq that an UndoAct has named
+	SomeStayed bool   // a promotion has left out pupils who move up on another day; also valid with Err
 
 	// In these two cases, nothing was closed, and Err is nil.
 	IsIncomplete bool // check-ins may be missing
@@ -90,7 +91,7 @@ func (t Task) run(ctx context.Context, c *access.Caller, random io.Reader) (o Ou
 	case CloseMonth:
 		o = t.Closing.run(ctx, c)
 	case UndoAct:
-		o.Err = undo.Run(ctx, c, t.Key, t.Undo)
+		o = Outcome{Err: undo.Run(ctx, c, t.Key, t.Undo), Act: t.Undo.Seq}
 	default:
 		o.Err = fmt.Errorf("%w: unknown kind of task %q", jobs.ErrPermanent, t.Kind)
 	}

@@ -99,10 +99,11 @@ func TestLargeUndoRunsAsAJob(t *testing.T) {
 	s.wantDone(s.get(adminID, job), page, "undone")
 
 	path := fmt.Sprintf("/events/%d/undo", rotateClasses(s, "second"))
-	s.want(s.send(adminID, "POST "+path, ""), http.StatusAccepted, "")
+	started := s.send(adminID, "POST "+path, "")
+	s.want(started, http.StatusAccepted, "")
 	wantParts(t, string(s.must(adminID, "GET "+path, "").body), `"undone":false`)
 	if err := s.config.Jobs.(*fakeJobs).work(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	wantParts(t, string(s.must(adminID, "GET "+path, "").body), `"undone":true`)
+	wantParts(t, string(s.get(adminID, started.Header.Get("Location")+"/result").body), `"undone":true`)
 }
