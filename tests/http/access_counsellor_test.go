@@ -79,7 +79,9 @@ func TestCounsellorInTheAuthorizationMatrix(t *testing.T) {
 		t.Run(route.Method+" "+route.Path, func(t *testing.T) {
 			counsellor.t = t
 			counsellor.cell(route, p, column, citraID, may)
-			if reach != "none" && !strings.Contains(p.path+p.body+p.shows, "{group}") {
+			probed := p.path + p.body + p.shows
+			isAboutGroup := strings.Contains(probed, "{group}") || strings.Contains(probed, "{roll}")
+			if reach != "none" && !isAboutGroup {
 				counsellor.cell(route, p, column, adminID, false) // is of the staff
 			}
 		})

@@ -149,6 +149,7 @@ var All = []Suite{
 		"TestPhoneScansTheCodeOfAnOfflineScreenAndIsFlaggedWhenItIsShared",
 		"TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass",
 		"TestJournalIsAccessibleAndPrintsWithItsSignatures",
+		"TestCorrectionIsChosenByItsLetterAndUndoneFromTheDaysList",
 		"TestTimesheetAndSummaryOfFiftyPrintOnOnePage", "TestWallFollowsArrivalsUntilItIsRevoked",
 		"TestDayWithoutPowerGoesFromTheQuestionToTheSignedSheet", "TestFirstPageWithAChecklistIsAccessible").
 		checks("ui/css ui/templates ui/page_layout.go ui/src"),
