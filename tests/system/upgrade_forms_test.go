@@ -121,6 +121,10 @@ func (s *twins) reset() {
 // idSegment matches a segment of a path that is an id or a date.
 var idSegment = regexp.MustCompile(`/[^/]*\d[^/]*`)
 
+// newRefusals matches the input that only the current binary refuses: a holiday that the calendar already has, and a
+// corrected arrival in the future. The forms mean the same to both.
+var newRefusals = regexp.MustCompile(`id="wrong-(day_off|in)"`)
+
 // ServeHTTP implements http.Handler.
 func (s *twins) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(r.Body)
@@ -132,8 +136,7 @@ func (s *twins) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 
-	// Only the current binary refuses a holiday that the calendar already has. A second entry changes no day.
-	if len(want) == 0 && strings.Contains(response.body.String(), `id="wrong-day_off"`) {
+	if len(want) == 0 && newRefusals.MatchString(response.body.String()) {
 		return
 	}
 
@@ -158,18 +161,21 @@ func (c *copiedResponse) Write(b []byte) (int, error) {
 	return io.MultiWriter(&c.body, c.ResponseWriter).Write(b)
 }
 
-// compare counts a form, or reports the first events that differ.
+// compare counts a form, or reports the events that differ.
 func (s *twins) compare(r *http.Request, body []byte, got, want []string) {
 	if slices.Equal(got, want) {
 		s.compared[idSegment.ReplaceAllString(r.URL.Path, "/*")]++
 		return
 	}
 
-	for len(got) > 0 && len(want) > 0 && got[0] == want[0] {
-		got, want = got[1:], want[1:]
-	}
+	got, want = eventsNotIn(got, want), eventsNotIn(want, got)
 	s.t.Errorf("%s posts %.500q to %s\nthe current binary stores:\n%.1000s\nthe previous release stores:\n%.1000s",
 		s.role, body, r.URL.RequestURI(), strings.Join(want, "\n"), strings.Join(got, "\n"))
+}
+
+// eventsNotIn returns the events that are not among others.
+func eventsNotIn(events, others []string) []string {
+	return slices.DeleteFunc(slices.Clone(events), func(e string) bool { return slices.Contains(others, e) })
 }
 
 // byPreviousRules removes what only the rules of the current command level add to events. Those rules do not apply
