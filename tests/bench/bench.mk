@@ -41,6 +41,10 @@ bench-phones: build ## Benchmark: measure how soon pages leave a failed node (PH
 bench-photos: build ## Benchmark: measure the cost of the photos of letters (PHOTOS: arguments)
 	go run ./tests/bench/photos $(or $(PHOTOS),size checkins memory)
 
+.PHONY: bench-undo
+bench-undo: build ## Benchmark: compare a large import with its undo (UNDO: arguments; needs Redis)
+	go run ./tests/bench/undo $(UNDO)
+
 .PHONY: bench-peers
 bench-peers: build ## Benchmark: compare hadir with etcd and a bare WebSocket server (PEERS: arguments)
 	go run -C tests/bench/peers . -hadir "$$PWD/bin/hadir" $(or $(PEERS),checkins stream idle)
