@@ -257,7 +257,8 @@ func TestUndoOfAnImportHidesNoAttendance(t *testing.T) {
 		c.done(takeOut(1, c.today(), 2))
 		c.done(attendance.PutUser{UserID: 2, Active: &wasActive})
 		c.nextDay()
-		seq := c.inAct(anImport, attendance.PutUser{UserID: 2, Name: "Lama", Active: new(true)}, moveTo(1, c.today(), 2))
+		readmit := attendance.PutUser{UserID: 2, Name: "Lama", Active: new(true)}
+		seq := c.inAct(anImport, readmit, moveTo(1, c.today(), 2))
 		c.nextDay()
 		c.do(arrivalOf(2))
 

@@ -46,6 +46,7 @@ func examples() (out []attendance.Event) {
 		ID: 7, Name: "Siti Nurhaliza", Email: "Siti@sekolah.id", Role: attendance.Teacher, Active: true, SessionEpoch: 3, CreatedAt: 11, UpdatedAt: 12,
 	}
 	group := attendance.Group{ID: 4, Name: "XII IPA 1", Kind: attendance.Class, Members: 36, Teachers: 2, CreatedAt: 13, UpdatedAt: 14}
+	undone := attendance.UndoStep{Act: 40, Kind: attendance.ImportAct, Reason: "salah", Stayed: 1}
 	params := attendance.DefaultParams()
 	params.Zone.Changes = append(params.Zone.Changes, attendance.ZoneChange{From: 1_800_000_000_000, OffsetS: -3600})
 	details := map[attendance.EventType][]attendance.Detail{
@@ -86,7 +87,7 @@ func examples() (out []attendance.Event) {
 		),
 		attendance.FactUpdated:     facts(attendance.Note{UserID: 7, Code: attendance.Sick, State: attendance.Approved, Text: "demam"}),
 		attendance.FactDeleted:     facts(attendance.Correction{UserID: 7, Day: 20647, Session: 1, Code: attendance.Late, Reason: "kartu"}),
-		attendance.ActUndone:       {attendance.UndoStep{Act: 40, Kind: attendance.ImportAct, Reason: "salah", Stayed: 1}},
+		attendance.ActUndone:       {undone},
 		attendance.LocationsErased: {attendance.EventRange{First: 3, Last: 40}},
 		attendance.PromotionUndone: {attendance.Promotion{From: 4, On: 20647, Users: []uint64{7}}},
 		attendance.CommandRefused: {

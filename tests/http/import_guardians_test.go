@@ -99,7 +99,8 @@ func TestImportReplacesACorrectedNumberOnlyOnRequest(t *testing.T) {
 	}
 	w.wantWarnings(w.importFile(list, ""))
 	correct()
-	w.wantWarnings(w.importFile(list, ""), "2 phone 0800-9999-8888 of a guardian stays, although the file has 0800-1111")
+	w.wantWarnings(w.importFile(list, ""),
+		"2 phone 0800-9999-8888 of a guardian stays, although the file has 0800-1111")
 	w.wantGuardians("map[Ani:[father  +6280099998888]]")
 	w.wantWarnings(w.importFile(list, "replace_phones=true"), "2 phone 0800-9999-8888 of a guardian is replaced by")
 	w.wantGuardians("map[Ani:[father  +6280011112233]]")

@@ -57,7 +57,8 @@ func (p *planner) isUsed(pupil, group uint64, days attendance.DayRange) (bool, e
 	}
 
 	marks, err := p.tx.Observations(pupil, days)
-	if err != nil || slices.ContainsFunc(marks, func(o attendance.Observed) bool { return o.Saw != attendance.Absent }) {
+	isSeen := func(o attendance.Observed) bool { return o.Saw != attendance.Absent }
+	if err != nil || slices.ContainsFunc(marks, isSeen) {
 		return true, err
 	}
 	// A roll call of an earlier release stores no observations, and names only the missing pupils.

@@ -124,5 +124,6 @@ func (p *planner) replace(teacher attendance.User, row *work, duty seat, success
 	if row.Status != Moved {
 		row.Status, row.OldClass = Moved, row.Class
 	}
-	row.Class = strings.Join(slices.DeleteFunc(classes, func(name string) bool { return name == duty.group.Name }), ", ")
+	classes = slices.DeleteFunc(classes, func(name string) bool { return name == duty.group.Name })
+	row.Class = strings.Join(classes, ", ")
 }
