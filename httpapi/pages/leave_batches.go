@@ -209,8 +209,13 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 			}
 		}
 		omitClosedGroups(d.Groups)
-		// A teacher on duty at the front desk may enter leave for everyone, but not for tomorrow.
-		d.OnlyToday = mine.Everyone() && !tx.ToChange((tx.Today() + 1).Only()).Everyone()
+		// The duty of the front desk or of a stand-in may end today.
+		tomorrow := tx.ToChange((tx.Today() + 1).Only())
+		groupsTomorrow, err := tomorrow.VisibleGroups()
+		if err != nil {
+			return err
+		}
+		d.OnlyToday = len(groupsTomorrow) == 0 || mine.Everyone() && !tomorrow.Everyone()
 		if d.Values == nil {
 			d.Values = url.Values{"first": {tx.Today().String()}}
 		}
