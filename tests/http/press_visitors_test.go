@@ -35,7 +35,7 @@ func (s *livedSchool) visitors(isWide bool) map[string]presstest.Visitor {
 	}
 
 	all := map[string]presstest.Visitor{
-		"administrator":    s.user(inside, adminID, "/recap?month=2026-11"),
+		"administrator":    s.user(inside, adminID, "/admin/people?active=false", "/recap?month=2026-11"),
 		"homeroom teacher": s.user(inside, teacherID),
 		"subject teacher":  s.user(inside, livedSubjectTeacher),
 		"front desk":       s.user(inside, livedFrontDesk),
