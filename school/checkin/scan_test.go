@@ -15,7 +15,8 @@ func TestLongNumberOfARemovedPupilStaysABarcode(t *testing.T) {
 	s := schooltest.New(t)
 	s.Do(attendance.PutItem{Name: attendance.BarcodesItem, Value: []byte("true")})
 	pupil := s.AddUser("Ani", attendance.Student)
-	s.Do(attendance.PutUser{UserID: pupil, Identifiers: []attendance.Identifier{{Kind: attendance.NISN, Value: number}}})
+	nisn := attendance.Identifier{Kind: attendance.NISN, Value: number}
+	s.Do(attendance.PutUser{UserID: pupil, Identifiers: []attendance.Identifier{nisn}})
 	s.Do(attendance.RemoveUser{UserID: pupil})
 
 	for text, want := range map[string]attendance.IdentifierKind{number: attendance.Barcode, other: attendance.Card} {

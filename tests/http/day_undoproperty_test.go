@@ -183,7 +183,8 @@ func (p *schoolPair) liveDay(except []int) {
 	arrive("07:20", 3)
 	for class := 1; class <= len(p.classes); class++ {
 		if p.IntN(2) == 0 && !slices.ContainsFunc(p.classes[class], isExcepted) {
-			p.both(adminID, "POST /roll-calls", `{"group_id":%d,"date":%q,"marks":[%s]}`, class, p.today, p.marks(class))
+			p.both(adminID, "POST /roll-calls", `{"group_id":%d,"date":%q,"marks":[%s]}`,
+				class, p.today, p.marks(class))
 			p.called[fmt.Sprint(class, p.today)] = true
 		}
 	}
