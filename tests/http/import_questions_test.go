@@ -154,12 +154,12 @@ func TestNewHomeroomTeacherReplacesTheOldOne(t *testing.T) {
 	t.Parallel()
 	const header = "nama guru,nip,wali kelas\n"
 	for file, want := range map[string]string{
-		"Lina,2,8A":                 "[{8A [Dewi] [Lina]} {9B [Lina] []}]",
-		"Lina,2,8A\nDewi,1,9B":      "[{8A [Dewi] [Lina]} {9B [Lina] [Dewi]}]",
-		"Lina,2,8A|9B\nDewi,1,8A":   "[{8A [Dewi] [Dewi Lina]}]",
-		"Lina,2,8A|9B\nDewi,1,":     "[{8A [Dewi] [Lina]}]",
-		"Nur,3,8A\nLina,2,9B":       "[{8A [Dewi] [Nur]}]",
-		"Dewi,1,8A\nLina,2,9B|10A ": "[]",
+		"Lina,2,8A":                "[{8A [Dewi] [Lina]} {9B [Lina] []}]",
+		"Lina,2,8A\nDewi,1,9B":     "[{8A [Dewi] [Lina]} {9B [Lina] [Dewi]}]",
+		"Lina,2,8A|9B\nDewi,1,8A":  "[{8A [Dewi] [Dewi Lina]}]",
+		"Lina,2,8A|9B\nDewi,1,":    "[{8A [Dewi] [Lina]}]",
+		"Nur,3,8A\nLina,2,9B":      "[{8A [Dewi] [Nur]}]",
+		"Dewi,1,8A\nLina,2,9B|10A": "[]",
 	} {
 		w := newImportWorld(t)
 		w.importFile(header+"Dewi,1,8A\n", "")

@@ -154,26 +154,26 @@ func (r *run) refuseUnconfirmed(needs []Need) {
 
 // digest returns a hash of the planned changes and refusals. It contains no password.
 func (r *run) digest() string {
-	sum := sha256.New()
+	var plan []byte
 	for _, w := range slices.Concat(r.rows, r.deactivated(), r.replaced) {
 		u := w.put.Apply(w.old)
-		fmt.Fprintf(sum, "%q %d %s %s %q\n", w.Place(), w.ID, w.Status, w.Code, w.Changed)
+		plan = fmt.Appendf(plan, "%q %d %s %s %q\n", w.Place(), w.ID, w.Status, w.Code, w.Changed)
 		if w.Status == Refused {
 			continue
 		}
 		setsPassword := w.password != "" || r.GeneratePasswords && w.oldHash == ""
-		fmt.Fprintf(sum, "%q %q %s %t\n", w.OldName, u.Name, u.Role, setsPassword)
+		plan = fmt.Appendf(plan, "%q %q %s %t\n", w.OldName, u.Name, u.Role, setsPassword)
 		for _, m := range w.moves {
-			fmt.Fprintf(sum, "%q %d %d %d %d\n", m.group.Name, m.part, m.step, m.days.Since, m.days.Until)
+			plan = fmt.Appendf(plan, "%q %d %d %d %d\n", m.group.Name, m.part, m.step, m.days.Since, m.days.Until)
 		}
 		for _, g := range w.guardians {
-			fmt.Fprintf(sum, "%d %d %s\n", g.id, g.seq, g.Relation)
+			plan = fmt.Appendf(plan, "%d %d %s\n", g.id, g.seq, g.Relation)
 		}
 	}
 	for _, h := range r.homerooms {
-		fmt.Fprintf(sum, "%q %q\n", h.Class, h.After)
+		plan = fmt.Appendf(plan, "%q %q\n", h.Class, h.After)
 	}
-	return fmt.Sprintf("%x", sum.Sum(nil))
+	return fmt.Sprintf("%x", sha256.Sum256(plan))
 }
 
 // RowsWith returns the rows that cause a need.
