@@ -79,9 +79,11 @@ func readPeople(r *request, d *ui.People) error {
 	filter, ids := readDirectoryFilter(r)
 	d.IDs, d.File = ids, filtered(r, peopleFilePath)
 	d.Role, d.Active = r.query.Text("role"), r.query.Text("active")
-	d.Query, d.Action = r.query.Text("q"), filtered(r, selectionPath)
+	d.Query = r.query.Text("q")
 
 	same := peopleFilter(r, string(filter.Lack))
+	// A refused selection shows the same page of the list again.
+	d.Action = address(selectionPath, append([]string{"cursor", r.query.Text("cursor")}, same...)...)
 	return r.readList(&d.List, peoplePath, same, func(tx *access.Scope, after uint64) (uint64, error) {
 		list, errList := people.ReadDirectory(tx, filter, after, input.DefaultLimit)
 		classes, err := classChoices(tx, fmt.Sprint(filter.Class))

@@ -111,7 +111,7 @@ var technicalFields = slices.Concat(
 	// It only tells whether the user has changed the visible date.
 	strings.Fields("proposed"),
 	// They select the next page.
-	strings.Fields("back return next"),
+	strings.Fields("back return next cursor"),
 	// They select the entries that the form's row or card describes.
 	strings.Fields("delete end id ids seqs one note note_id duty offer only form session"),
 	// They select a server, a file, an export or a queue, or are a guardian's secret.
