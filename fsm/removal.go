@@ -56,10 +56,13 @@ func (a *applier) removableUser(id uint64) (attendance.User, attendance.Reason, 
 // as when a message is retracted.
 func (a *applier) changeableAccount(id uint64) (attendance.User, attendance.Reason, error) {
 	u, reason, err := a.changeableUser(id)
+	if err != nil {
+		return u, reason, err
+	}
 	if reason == attendance.NoReason && u.Removed {
 		reason = attendance.UnknownUser
 	}
-	return u, reason, err
+	return u, reason, nil
 }
 
 // mayBelong reports whether a user exists and may have a membership. A removed user may only lose days.

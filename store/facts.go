@@ -189,9 +189,12 @@ func (r *ReadTx) BatchesDuring(p attendance.DayRange) (map[uint64][]attendance.F
 // of an erased user.
 func (r *ReadTx) batchNote(row FactRow) (_ attendance.Fact, batch uint64, _ error) {
 	f, err := r.Fact(attendance.NoteFact, row.ID)
-	n, _ := f.Content.(attendance.Note)
-	if err != nil || n.Batch == 0 {
+	if err != nil {
 		return f, 0, err
+	}
+	n, _ := f.Content.(attendance.Note)
+	if n.Batch == 0 {
+		return f, 0, nil
 	}
 	if erased, err := r.IsErased(row.Subject); err != nil || erased {
 		return f, 0, err

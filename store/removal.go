@@ -94,8 +94,11 @@ func (r *ReadTx) signedDays(m Membership) (days attendance.DaySet, _ error) {
 // hasSignedLine reports whether a group's month is closed, and its last revision lists a user.
 func (r *ReadTx) hasSignedLine(group uint64, month attendance.DayRange, user uint64) (bool, error) {
 	x, err := r.lastRevision(group, month)
+	if err != nil {
+		return false, err
+	}
 	_, ok := x.Line(user)
-	return ok, err
+	return ok, nil
 }
 
 // countsChanges reports whether the list changes of one day count for a user. For a removed user, they count only if a

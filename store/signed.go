@@ -61,8 +61,11 @@ func (r *ReadTx) lastRevision(group uint64, month attendance.DayRange) (x attend
 		return x, nil
 	}
 	f, err := decodeFact(stored)
+	if err != nil {
+		return x, err
+	}
 	x, _ = f.Content.(attendance.Closing)
-	return x, err
+	return x, nil
 }
 
 // lastClosing returns the stored form of the last revision of a month, or nil.

@@ -92,10 +92,13 @@ func (h happenings) row(e register.Entry) (row ui.Happening, err error) {
 	}
 
 	row.Undo, err = entryUndo(h.tx, e.Seq)
+	if err != nil {
+		return row, err
+	}
 	if row.Note != nil && row.Undo.Seq != 0 {
 		row.Note.Acts = slices.DeleteFunc(row.Note.Acts, func(a ui.NoteAct) bool { return a.Key == "undo" })
 	}
-	return row, err
+	return row, nil
 }
 
 // entryUndo returns the button that undoes an entry about one person. An entry that came with a roll call or with leave
@@ -176,9 +179,12 @@ func (h happenings) note(e register.Entry) (_ *ui.Note, err error) {
 	note := plainNote(h.tx, e.Fact)
 	if e.End.Seq == 0 {
 		note, err = noteWithLetter(h.tx, e.Fact, dayOf(h.user.ID, h.day))
+		if err != nil {
+			return nil, err
+		}
 	}
 	note.ByGuardian = note.ByGuardian && e.By.Kind != attendance.GuardianPrincipal // The row names its author.
-	return &note, err
+	return &note, nil
 }
 
 func (h happenings) correction(e register.Entry) *ui.Correction {

@@ -146,7 +146,10 @@ func (s *Site) arrive(r *request, in *form, d *ui.LateSlip) (next, error) {
 		arrival = details{user: user, days: day.Only()}
 	}
 	then, err := afterArrival(r, in, d, what, arrival)
-	return then.undoable(key), err
+	if err != nil {
+		return nil, err
+	}
+	return then.undoable(key), nil
 }
 
 // afterArrival stores the reason of an arrival if the pupil is late, and returns the next step. what is the key of the

@@ -102,11 +102,17 @@ func addUndoLines(tx *access.Scope, p undo.Plan, d *ui.UndoPage) error {
 func nameInUndo(tx *access.Scope, c undo.Change) (string, error) {
 	if c.UserID != 0 {
 		u, err := tx.User(c.UserID)
-		return tx.NameInSchool(u.ID, u.Name), err
+		if err != nil {
+			return "", err
+		}
+		return tx.NameInSchool(u.ID, u.Name), nil
 	}
 	if c.GroupID != 0 {
 		g, err := tx.AnyGroup(c.GroupID)
-		return g.Name, err
+		if err != nil {
+			return "", err
+		}
+		return g.Name, nil
 	}
 	return "", nil
 }
@@ -137,7 +143,10 @@ func undoAct(r *request, in *form, d *ui.UndoPage) (next, error) {
 
 	task := bulk.UndoTask(in.keyFor("undo"), request, p)
 	then, err := submit(r, in, d, pathOf(undoPath, seq), task, concludeUndo)
-	return then.naming(aboutAct(p)), err
+	if err != nil {
+		return nil, err
+	}
+	return then.naming(aboutAct(p)), nil
 }
 
 // concludeUndo returns to the page that has offered the undo. If that is unknown, it shows the undone act.

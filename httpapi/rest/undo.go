@@ -1,7 +1,6 @@
 package rest
 
 import (
-	"cmp"
 	"net/http"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -115,7 +114,10 @@ func (a *API) postUndo(r *auth.Request) error {
 		return err
 	}
 	p, err := undo.Prepare(r.Context(), r.Caller, request.Seq)
-	if err := cmp.Or(err, p.Check(request)); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := p.Check(request); err != nil {
 		return err
 	}
 

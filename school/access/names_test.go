@@ -24,10 +24,13 @@ func TestRemovedTwinInAClosedMonthLabelsOnlyHerself(t *testing.T) {
 	for _, id := range []uint64{pupil, twin} {
 		s.Must(s.State.View(func(tx *store.ReadTx) error {
 			set, err := index.Find(tx, id, "Ani", namesakes.Classmates)
+			if err != nil {
+				return err
+			}
 			if hasLabel := !set.IsEmpty(); hasLabel != (id == twin) {
 				t.Errorf("user %d has a label: %v", id, hasLabel)
 			}
-			return err
+			return nil
 		}))
 	}
 }

@@ -101,7 +101,10 @@ func (x StandIn) signsOn(tx *store.ReadTx, day attendance.Day) (bool, error) {
 		return signedBeforeRemoval(tx, x.Teacher, x.GroupID, day)
 	}
 	inactive, err := tx.InactiveDays(x.Teacher)
-	return !inactive.Overlaps(day.Only()), err
+	if err != nil {
+		return false, err
+	}
+	return !inactive.Overlaps(day.Only()), nil
 }
 
 func (x StandIn) canTeach() bool { return x.Teacher.Active && x.Teacher.Role == attendance.Teacher }

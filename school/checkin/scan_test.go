@@ -24,10 +24,13 @@ func TestLongNumberOfARemovedPupilStaysABarcode(t *testing.T) {
 		s.Must(err)
 		s.Must(s.State.View(func(tx *store.ReadTx) error {
 			badge, err := checkin.BadgeOf(tx, text, card)
+			if err != nil {
+				return err
+			}
 			if badge.Kind != want {
 				t.Errorf("%s is read as a %v, want a %v", text, badge.Kind, want)
 			}
-			return err
+			return nil
 		}))
 	}
 }

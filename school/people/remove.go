@@ -23,7 +23,10 @@ func RemoveUser(ctx context.Context, c *access.Caller, key string, id uint64) (s
 		return 0, err
 	}
 	result, err := c.Change(ctx, key, attendance.RemoveUser{UserID: id})
-	return result.Outcome.Seq, err
+	if err != nil {
+		return 0, err
+	}
+	return result.Outcome.Seq, nil
 }
 
 // Mistaken are the people whom an administrator has chosen for removal.
@@ -75,8 +78,11 @@ func RemoveAll(
 	var anySeq atomic.Uint64
 	err := changeEach(ctx, c, m.IDs(), func(user uint64) error {
 		seq, err := RemoveUser(ctx, c, fmt.Sprint(key, ".", user), user)
+		if err != nil {
+			return err
+		}
 		anySeq.Store(seq)
-		return err
+		return nil
 	})
 	return m, anySeq.Load(), err
 }

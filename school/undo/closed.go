@@ -63,8 +63,11 @@ func (m closedMonths) addRevert(x store.Revert) error {
 	switch contentOf(x).(type) {
 	case attendance.Note, attendance.Correction:
 		months, err := facts.ChangedMonths(m.s, x.After.Fact.Content, x.Before.Fact.Content)
+		if err != nil {
+			return err
+		}
 		m.add(months)
-		return err
+		return nil
 	case attendance.RollCall:
 		m.addGroup(x.GroupID, x.Days...)
 		return nil

@@ -148,13 +148,16 @@ func whatOf(tx *store.ReadTx, x store.Revert) (What, error) {
 		return Membership, nil
 	}
 	g, err := tx.AnyGroup(x.GroupID)
+	if err != nil {
+		return "", err
+	}
 	isPupil := slices.ContainsFunc(x.Before.Memberships, func(m store.Membership) bool {
 		return m.Group == g.ID && m.Part == store.Member
 	})
 	if isPupil && g.Kind == attendance.Class {
-		return Class, err
+		return Class, nil
 	}
-	return Membership, err
+	return Membership, nil
 }
 
 // keepsAtSchool reports whether the revert of an account gives its user days back, or cancels a last day.

@@ -57,7 +57,10 @@ func (p Plan) Check(r Request) error {
 // After an error, a part of the act may be undone. Repeating the call then does the rest, under any key.
 func Run(ctx context.Context, c *access.Caller, key string, r Request) error {
 	p, err := Prepare(ctx, c, r.Seq)
-	if err := cmp.Or(err, p.Check(r)); err != nil {
+	if err != nil {
+		return problem.NotDone(key, err)
+	}
+	if err := p.Check(r); err != nil {
 		return problem.NotDone(key, err)
 	}
 	last := p.Undone
@@ -90,23 +93,38 @@ func noteRetry(ctx context.Context, c *access.Caller, key string, body attendanc
 func revert(ctx context.Context, c *access.Caller, key string, p Plan, reason string) (last uint64, _ error) {
 	body := attendance.Undo{Seq: p.ID, Reason: reason}
 	result, err := c.Change(ctx, key, body)
-	for done := 0; err == nil; result, err = c.Step(ctx, body) {
+	if err != nil {
+		return 0, err
+	}
+
+	done := 0
+	for {
 		step, err := access.DetailOf[attendance.UndoStep](ctx, c, key, result)
-		if err != nil || step.IsLast {
-			return result.Outcome.Seq, err
+		if err != nil {
+			return 0, err
+		}
+		if step.IsLast {
+			return result.Outcome.Seq, nil
 		}
 		done += int(step.Reverted + step.Stayed)
 		if c.Progress != nil {
 			c.Progress(min(done, len(p.Changes)), len(p.Changes))
 		}
-		last = result.Outcome.Seq
-	}
 
-	if last != 0 && !problem.Of(err).IsRefusal() {
-		const detail = "A part is undone. Send the request again to undo the rest."
-		return 0, problem.New(problem.CodePartlyDone, detail).Because(err)
+		result, err = c.Step(ctx, body)
+		if err != nil {
+			return 0, partlyUndone(err)
+		}
 	}
-	return 0, err
+}
+
+// partlyUndone returns the problem for an error that follows a successful step. A refusal is returned unchanged.
+func partlyUndone(err error) error {
+	if problem.Of(err).IsRefusal() {
+		return err
+	}
+	const detail = "A part is undone. Send the request again to undo the rest."
+	return problem.New(problem.CodePartlyDone, detail).Because(err)
 }
 
 // revise stores the revisions that the undo with the last step last needs, and that are not stored yet.
@@ -149,14 +167,20 @@ func findRollCall(s *access.Scope, key string, id uint64) (uint64, error) {
 		return 0, cmp.Or(err, notFound)
 	}
 	decision, err := s.Event(row.Seq)
+	if err != nil {
+		return 0, err
+	}
 	step, isStep := decision.Detail.(attendance.UndoStep)
-	if err != nil || !isStep {
-		return 0, cmp.Or(err, notFound)
+	if !isStep {
+		return 0, notFound
 	}
 	first, err := s.Event(step.Act)
+	if err != nil {
+		return 0, err
+	}
 	call, _ = first.Detail.(attendance.Fact)
-	if err != nil || step.Kind != attendance.RollCallAct || call.ID != id {
-		return 0, cmp.Or(err, notFound)
+	if step.Kind != attendance.RollCallAct || call.ID != id {
+		return 0, notFound
 	}
 	return step.Act, nil
 }

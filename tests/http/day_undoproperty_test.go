@@ -163,7 +163,8 @@ func (p *schoolPair) marks(class int) string {
 // liveDay lives the morning of the next school day. It enters nothing about the people in except, whom a mistake that
 // still stands may keep from checking in.
 func (p *schoolPair) liveDay(except []int) {
-	if p.today++; (p.today-p.first)%7 == 6 {
+	p.today++
+	if (p.today-p.first)%7 == 6 {
 		p.today++
 	}
 	isExcepted := func(id int) bool { return slices.Contains(except, id) }

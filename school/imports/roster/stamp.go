@@ -76,11 +76,12 @@ func (e *entry) outdatedParts(stored listing, downloaded string) (fields []strin
 	inLine, atSchool := stampOf(texts), stampOf(stored.cells)
 	for i, part := range stampedParts {
 		sum := func(stamp string) string { return stamp[i*sumLength:][:sumLength] }
-		switch {
-		case sum(atSchool) == sum(downloaded), sum(atSchool) == sum(inLine):
-		case sum(inLine) == sum(downloaded):
+		if sum(atSchool) == sum(downloaded) || sum(atSchool) == sum(inLine) {
+			continue
+		}
+		if sum(inLine) == sum(downloaded) {
 			fields = append(fields, part...)
-		default:
+		} else {
 			hasConflict = true
 		}
 	}
