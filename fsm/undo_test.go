@@ -305,7 +305,7 @@ func TestUndoOfAnArrivalKeepsThePupilsOwnScan(t *testing.T) {
 
 	c.wantUndo(byHand, "")
 	c.wantArrivals(2, scan.At)
-	c.refused(attendance.Undo{Seq: c.meta().Seq - 1}, attendance.UnknownSeq) // It is her scan, which is no act.
+	c.refused(attendance.Undo{Seq: c.meta().Seq - 1}, attendance.UnknownSeq) // Her own scan is not an act.
 }
 
 func TestUndoneArrivalIsNotRevivedByACopy(t *testing.T) {

@@ -117,7 +117,7 @@ func isSideEffect(e attendance.Event) bool {
 }
 
 // decisionAfter returns the decision of the command that stored the event seq. The error is ErrNotFound if the event is
-// the side effect of a command that is no act, such as a lesson.
+// the side effect of a command that is not an act, such as a lesson.
 func (r *ReadTx) decisionAfter(seq uint64) (attendance.Event, error) {
 	first, err := r.Event(seq)
 	if err != nil {

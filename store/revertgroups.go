@@ -144,7 +144,7 @@ func (p *planner) mayReturnUntil(u attendance.User, s seat, since attendance.Day
 	return until, nil
 }
 
-// revertTrack gives the person the memberships of a track that she had on some days before c.
+// revertTrack restores the person's memberships in a track, on some days, to their values before c.
 func (x *personPlan) revertTrack(track []seat, c personChange, days attendance.DayRange) error {
 	if days.IsEmpty() {
 		return nil

@@ -44,7 +44,7 @@ type ImportJob struct {
 	IsUndone bool
 }
 
-// ImportOrigin says from which file, when and by whom people were imported. File may be "".
+// ImportOrigin contains the file, the time and the author of an import. File may be "".
 type ImportOrigin struct {
 	File, By string
 	At       time.Time

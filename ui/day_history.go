@@ -11,14 +11,14 @@ type Happening struct {
 	Note       *Note
 	Correction *Correction
 
-	// End says who took the entry back, and when. It is nil while the entry applies, and if IsEdited is set.
+	// End is the time and the author of the undo. It is nil while the entry applies, and if IsEdited is set.
 	End      *Stamp
 	IsEdited bool // a later row shows the entry's next version
 
 	Undo Undo
 }
 
-// Stamp says when an entry was made, and by whom.
+// Stamp contains the time and the author of an entry.
 type Stamp struct {
 	At         time.Time // zero if it is no longer known
 	IsOtherDay bool      // At is not on the page's day

@@ -82,7 +82,7 @@ func readPeople(r *request, d *ui.People) error {
 	d.Query = r.query.Text("q")
 
 	same := peopleFilter(r, string(filter.Lack))
-	// A refused selection shows the same page of the list again.
+	// After an invalid selection, the list stays on its page.
 	d.Action = address(selectionPath, append([]string{"cursor", r.query.Text("cursor")}, same...)...)
 	return r.readList(&d.List, peoplePath, same, func(tx *access.Scope, after uint64) (uint64, error) {
 		list, errList := people.ReadDirectory(tx, filter, after, input.DefaultLimit)

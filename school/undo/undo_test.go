@@ -243,7 +243,7 @@ func TestResumedUndoKeepsTheReasonOfItsEarlierSteps(t *testing.T) {
 
 		request := undo.Request{Seq: joined.Outcome.Seq, Reason: "wrong list"}
 		c = s.Caller(admin)
-		inject(func() { _ = undo.Run(s.T.Context(), c, "first", request) }) // The retry must mend any outcome.
+		inject(func() { _ = undo.Run(s.T.Context(), c, "first", request) }) // The retry must finish the undo.
 		rest, err := s.read(admin, request.Seq)
 		s.Must(err)
 		if len(rest.Closed) == 0 {

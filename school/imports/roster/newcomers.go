@@ -67,7 +67,7 @@ func (p *planner) checkNumberless(e *entry) error {
 	return nil
 }
 
-// setKey gives the row of a new user without a number an idempotency key, which is the same in two concurrent imports
+// setKey sets the idempotency key of a new user without a number. The key is the same in two concurrent imports
 // of a file. A later import counts one more user of that name, and so computes another key.
 func (p *planner) setKey(w *work, e *entry) {
 	if hasNumber(e.user) {

@@ -145,7 +145,7 @@ func (p *parser) findWeaker(content []byte, file foundFile) (tables []*table.Tab
 	return slices.DeleteFunc(tables, func(t *table.Table) bool { return ruleOf[t.Sheet] == file.ruleOf[t.Sheet] })
 }
 
-// weaken gives the next of the headerRules to each unread sheet that is needed. It reports whether it has changed any.
+// weaken advances each needed unread sheet to the next of the headerRules. It reports whether it has changed any.
 func weaken(ruleOf map[string]int, unread []*table.Table, isNeeded func(sheet string) bool) (changed bool) {
 	for _, t := range unread {
 		if isNeeded(t.Sheet) && ruleOf[t.Sheet] < len(headerRules)-1 {

@@ -149,7 +149,7 @@ func (e *entry) dropUnedited(stored listing) {
 	}
 }
 
-// keepName gives a line the stored name, even if an import would refuse or doubt that name.
+// keepName sets a line's name to the stored one, even if an import would refuse or doubt that name.
 func (e *entry) keepName(name string) {
 	e.user.Name = name
 	if why, _ := errors.AsType[invalid.Field](e.wrong); why.Name == nameField && why.Code != invalid.Twice {
