@@ -30,12 +30,17 @@ type trueChild struct {
 	name, nis string
 	isActive  bool
 	classes   [365]string
+
+	graduates attendance.Day // the first day without an account, or 0
 }
 
 func (c *trueChild) on(day attendance.Day) string { return c.classes[day-wholeYear.Since] }
 
 // set puts the child into a class from a day on.
 func (c *trueChild) set(since attendance.Day, class string) {
+	if class != "" {
+		c.graduates = 0
+	}
 	for day := since; day < wholeYear.Until; day++ {
 		c.classes[day-wholeYear.Since] = class
 	}
@@ -44,6 +49,9 @@ func (c *trueChild) set(since attendance.Day, class string) {
 // moveUp continues the child's stay of a day in the next class.
 func (c *trueChild) moveUp(on attendance.Day) {
 	class := c.on(on - 1)
+	if class != "" && c.on(on) == class && nextClass[class] == "" {
+		c.graduates = on
+	}
 	for day := on; day < wholeYear.Until && c.on(day) == class; day++ {
 		c.classes[day-wholeYear.Since] = nextClass[class]
 	}
