@@ -65,6 +65,21 @@ func TestLogoAppearsOnPagesUntilItIsRemoved(t *testing.T) {
 	w.want(w.get(0, link), http.StatusNotFound, "not_found")
 }
 
+func TestRefusedLetterheadStoresNeitherTextNorLogo(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	var file bytes.Buffer
+	if err := png.Encode(&file, image.NewNRGBA(image.Rect(0, 0, 50, 25))); err != nil {
+		t.Fatal(err)
+	}
+
+	longAddress := strings.Replace(logoForm(file.String()), "Mawar", "Mawar"+strings.Repeat("r", 100), 1)
+	for _, form := range []string{logoForm("<svg/>"), longAddress} {
+		w.wantPage(w.do(adminID, "POST", "/admin/letterhead", form, "Content-Type", uploadMedia), http.StatusBadRequest)
+		wantAbsent(t, w.wantPage(w.get(adminID, "/admin/letterhead"), http.StatusOK), "Jl. Mawar", "/assets/logo")
+	}
+}
+
 func TestLetterheadAndPrincipalStandOnTheRecap(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

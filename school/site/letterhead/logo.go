@@ -58,23 +58,32 @@ func Logo(tx *store.ReadTx) (file []byte, media string, err error) {
 // converting admits one conversion at a time, because each may need much memory.
 var converting = make(chan struct{}, 1)
 
-// SetLogo makes a PNG or JPEG file the logo. It refuses a file with an error of package picture. The
-// caller must be an administrator.
-func SetLogo(ctx context.Context, c *access.Caller, key string, file []byte) error {
+// ConvertedLogo is a picture that [SetLogo] can store. Only [ConvertLogo] creates one.
+type ConvertedLogo struct{ file []byte }
+
+// ConvertLogo converts a PNG or JPEG file, and stores nothing. It refuses a file with an error of package picture.
+func ConvertLogo(ctx context.Context, file []byte) (*ConvertedLogo, error) {
 	select {
 	case converting <- struct{}{}:
 		defer func() { <-converting }()
 	case <-ctx.Done():
-		return ctx.Err()
+		return nil, ctx.Err()
 	}
+
 	converted, err := convert(file)
+	if err != nil {
+		return nil, err
+	}
+	return &ConvertedLogo{file: converted}, nil
+}
+
+// SetLogo replaces the logo. The caller must be an administrator.
+func SetLogo(ctx context.Context, c *access.Caller, key string, l *ConvertedLogo) error {
+	put, err := logo.Put(l.file)
 	if err != nil {
 		return err
 	}
-	put, err := logo.Put(converted)
-	if err == nil {
-		_, err = c.Change(ctx, key, put)
-	}
+	_, err = c.Change(ctx, key, put)
 	return err
 }
 
