@@ -152,8 +152,8 @@ type cardResultJSON struct {
 	Late   attendance.Minute `json:"late,omitempty"`
 	Person string            `json:"person,omitempty"`
 
-	// Replaced marks an unknown card that has had a holder. Every printed card has one from the start, unless it is
-	// from another school.
+	// Replaced marks an unknown printed card. Such a card has a holder from the start, so it was replaced, unless it is
+	// from another school or its holder was erased.
 	Replaced bool `json:"replaced,omitempty"`
 
 	Receipt *cardReceiptJSON `json:"receipt,omitempty"`
@@ -195,13 +195,7 @@ func (s *Site) checkInCard(r *auth.Request) error {
 		if result, err = cardResultOf(tx, answer.Result.Outcome); err != nil {
 			return err
 		}
-		if result.Look == "unknown" {
-			former, err := s.cards.Holder(tx.ReadTx, req.Body.Badge)
-			if err != nil {
-				return err
-			}
-			result.Replaced = former.ID != 0 || req.Body.Badge.Kind == attendance.PrintedCard
-		}
+		result.Replaced = result.Look == "unknown" && req.Body.Badge.Kind == attendance.PrintedCard
 		result.Receipt, err = readCardReceipt(tx, answer.Result.Outcome)
 		return err
 	})

@@ -13,8 +13,8 @@ import (
 const maxCardsLag = 200_000
 
 // FormerCards recognizes a bought card that was replaced or removed, as after it was lost. It learns the cards from the
-// events about users, when it is first asked about an unknown card. The zero value is ready for use, and its methods
-// may be called concurrently.
+// events about users, when it is first asked about an unknown card. That call scans all events and blocks the other
+// calls, so no check-in may wait for it. The zero value is ready for use, and its methods may be called concurrently.
 type FormerCards struct {
 	mu      sync.Mutex
 	events  store.EventFollower

@@ -83,7 +83,7 @@ func TestUnknownCardAt0655LinkedAt0720IsPresentAt0655(t *testing.T) {
 	s.form(teacherID, link, fmt.Sprint("user_id=", aniID), http.StatusConflict)
 }
 
-func TestReplacedCardSaysSoAndNeedsATickToWorkAgain(t *testing.T) {
+func TestDeskNamesAReplacedCardWhichNeedsATickToWorkAgain(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
@@ -91,7 +91,10 @@ func TestReplacedCardSaysSoAndNeedsATickToWorkAgain(t *testing.T) {
 	s.giveCard(aniID, aniCard)
 	s.giveCard(aniID, "0563537555")
 	s.setClock(monday, "06:55")
-	s.readCard("06:55", "in", aniCard)
+	scan := s.do(kioskID, "POST", "/kiosk/cards", fmt.Sprintf(`{"type":"in","card":%q}`, aniCard))
+	if scan.doc["look"] != "unknown" || scan.doc["replaced"] != nil {
+		t.Errorf("the kiosk got %s, want an unknown card without a lookup of its former holder", scan.body)
+	}
 
 	desk := s.page(teacherID, "/desk")
 	wantParts(t, wordsOf(desk), "Replaced card …7489")

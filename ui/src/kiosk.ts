@@ -43,7 +43,7 @@ interface Result {
   at?: number;
   late?: number;
   person?: string;
-  replaced?: boolean; // the unknown card has had a holder
+  replaced?: boolean; // the unknown card is a printed one
 }
 
 const tones = {
