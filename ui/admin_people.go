@@ -134,6 +134,8 @@ type PersonAccount struct {
 
 	// Leaving is the form that deactivates the person.
 	Leaving Leaving
+	// UndoRemoval takes back the removal of a person who was entered by mistake.
+	UndoRemoval Undo
 	// Cancelled contains the plans that were dropped because the pupil has just been moved to another class. It is nil
 	// if no plans were dropped.
 	Cancelled *Plans

@@ -255,6 +255,9 @@ func readPersonAccount(tx *access.Scope, u attendance.User, d *ui.PersonAccount)
 	for _, g := range groups {
 		d.Groups = append(d.Groups, uiMembership(g))
 	}
+	if d.UndoRemoval, err = readRemovalUndo(tx, u); err != nil {
+		return err
+	}
 	return readLeaving(tx, u, d)
 }
 

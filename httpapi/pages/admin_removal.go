@@ -3,6 +3,7 @@ package pages
 import (
 	"net/http"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/ui"
@@ -51,4 +52,17 @@ func removePicked(r *request, in *form, d *ui.RemovalPage) (next, error) {
 	d.IsDone, d.CheckIns = true, m.CheckIns
 	d.Undo = ui.Undo{Seq: seq, Label: "removal.undo", Return: d.Picked.List}
 	return stay(http.StatusOK), nil
+}
+
+// readRemovalUndo returns the button that undoes the removal of a user. It is zero if there is nothing to undo, as for
+// a person who was removed by undoing her import.
+func readRemovalUndo(tx *access.Scope, u attendance.User) (ui.Undo, error) {
+	if !u.Removed || u.Erased {
+		return ui.Undo{}, nil
+	}
+	act, err := tx.LatestActAbout(u.ID, attendance.RemovalAct)
+	if err != nil || act.ID == 0 {
+		return ui.Undo{}, err
+	}
+	return undoButton(tx, act.ID, "removal.undo")
 }

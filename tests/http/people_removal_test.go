@@ -3,6 +3,7 @@ package http_test
 import (
 	"fmt"
 	"net/http"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -68,6 +69,23 @@ func TestRemovedPupilIsInNoListUntilThatIsUndone(t *testing.T) {
 	s.wantZahraListed(id, true)
 }
 
+func TestRemovalIsUndoneOnThePersonsPage(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	id := s.addZahra()
+	page := fmt.Sprint("/admin/people/", id)
+	s.posted(removalPath, fmt.Sprintf("confirmed=on&pick.%d=on", id), http.StatusOK)
+
+	button := regexp.MustCompile(`(?s)action="(/undo/\d+)".{0,200}Undo this removal`)
+	found := button.FindStringSubmatch(s.page(adminID, page+"?lang=en"))
+	if found == nil {
+		t.Fatal("the page offers no undo")
+	}
+	s.form(adminID, found[1], "", http.StatusSeeOther)
+	s.wantZahraListed(id, true)
+	s.wantWords(adminID, page, "!Undo this removal")
+}
+
 func TestRemovedPupilBlocksNoNewPersonAndCanBeErased(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
@@ -79,6 +97,7 @@ func TestRemovedPupilBlocksNoNewPersonAndCanBeErased(t *testing.T) {
 	page := fmt.Sprint("/admin/people/", id)
 	s.wantWords(adminID, page, "Entered by mistake", "Erase personal data", "!Sign out everywhere")
 	s.form(adminID, page+"/erase", "confirmed=on", http.StatusSeeOther)
+	s.wantWords(adminID, page, "!Undo this removal")
 	wantParts(t, s.page(adminID, "/api/v1/users?identifier=nis:2601"), `"name":"Zahra"`)
 }
 
