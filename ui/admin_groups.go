@@ -101,6 +101,7 @@ type GroupPage struct {
 	Offers     ReplaceOffers
 	HasGate    bool // pupils check in at a gate, and therefore need cards
 	HasHistory bool // the group has had members or lessons
+	IsInUse    bool // the class has active pupils today or later, so it cannot be deleted
 }
 
 // Removing returns the list whose removal form was refused: member, teacher or planned. It returns "" for none.

@@ -150,6 +150,9 @@ func readGroupPage(r *request, d *ui.GroupPage) error {
 		if d.HasHistory, err = tx.HasHistory(id, tx.Today()); err != nil {
 			return 0, err
 		}
+		if d.IsInUse, err = people.IsClassInUse(tx, g); err != nil {
+			return 0, err
+		}
 		if d.Members, next, err = personRows(tx, group.MemberIDs, after); err != nil {
 			return 0, err
 		}
@@ -216,7 +219,8 @@ func editGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	return done(groupPath(id), "group_changed").naming(details{group: id}), err
 }
 
-// deleteGroup deletes a group; its people stay.
+// deleteGroup deletes a group; its people stay. It refuses a class with pupils, who may have joined since the page was
+// opened, because the deletion cannot be undone.
 func deleteGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	d.Form.Act = "delete"
 	id, err := r.PathID()
@@ -224,12 +228,21 @@ func deleteGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 		return nil, err
 	}
 	var g attendance.Group
+	var isInUse bool
 	if err := r.Find(r.Context(), func(tx *access.Scope) (err error) {
 		g, err = tx.AnyGroup(id)
+		if err != nil || tx.IsArchived(id) {
+			return err
+		}
+		isInUse, err = people.IsClassInUse(tx, g)
 		return err
 	}); err != nil && !errors.Is(err, store.ErrNotFound) { // A retry finds no group, and still succeeds.
 		return nil, err
 	}
+	if isInUse {
+		return stay(http.StatusConflict), nil
+	}
+
 	then := done(groupsPath, "group_deleted").naming(details{name: g.Name})
 	return then, people.DeleteGroup(r.Context(), r.Caller, in.keyFor("delete"), id)
 }

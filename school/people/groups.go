@@ -373,6 +373,28 @@ func partly(key string, err error) error {
 	return p
 }
 
+// IsClassInUse reports whether a group is a class that has an active pupil today or on a later day.
+func IsClassInUse(s *access.Scope, g attendance.Group) (bool, error) {
+	if g.Kind != attendance.Class {
+		return false, nil
+	}
+	users, err := s.PeopleDuring(g.ID, s.Today().Onwards())
+	if err != nil {
+		return false, err
+	}
+
+	for _, id := range users[store.Member] {
+		u, err := s.User(id)
+		if err != nil {
+			return false, err
+		}
+		if u.Active && u.Role == attendance.Student {
+			return true, nil
+		}
+	}
+	return false, nil
+}
+
 // DeleteGroup deletes a group; its people stay. A group with too many people for one
 // command is emptied first.
 func DeleteGroup(ctx context.Context, c *access.Caller, key string, id uint64) error {

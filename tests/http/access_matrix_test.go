@@ -650,7 +650,6 @@ var probes = map[string]probe{
 	"GET /admin/groups/{id}":           {path: "/admin/groups/1"},
 	"POST /admin/groups/{id}":          {path: "/admin/groups/1", body: "name=X-3&kind=class", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/groups/{id}/leave":    {path: "/admin/groups/1/leave", body: "as=member&pick.3=on", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/groups/{id}/delete":   {path: "/admin/groups/1/delete", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/params":               {body: paramsForm, media: formMedia, want: []int{http.StatusConflict}}, // without the version of a page
 	"POST /admin/queue/act":            {body: "act=retry_all", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/queue/parked":         {body: "target=x&all=yes", media: formMedia, want: []int{http.StatusNotFound}},
@@ -664,6 +663,9 @@ var probes = map[string]probe{
 	"POST /admin/calendar/entries/{id}": { // without the version of a page
 		path: "/admin/calendar/entries/1", body: "name=A&first=2026-12-25", media: formMedia,
 		want: []int{http.StatusConflict},
+	},
+	"POST /admin/groups/{id}/delete": { // The class has pupils.
+		path: "/admin/groups/1/delete", media: formMedia, want: []int{http.StatusConflict},
 	},
 	"POST /admin/groups/{id}/join": {
 		path: "/admin/groups/1/join", body: "as=member&who=citra@sekolah.test&others.5=stay", media: formMedia,

@@ -369,6 +369,27 @@ func TestGroupAdminPages(t *testing.T) {
 	w.wantPage(w.postForm(adminID, "/admin/groups/3/delete", ""), http.StatusNotFound)
 }
 
+func TestPageDeletesAClassOnlyAfterItsPupilsHaveMoved(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	const page, list = "/admin/groups/3", "/admin/people?class=3&role=student&active=true"
+	const form = `action="/admin/groups/3/delete"`
+	s.must(adminID, "POST /groups", `{"name":"X-3","kind":"class"}`)
+	wantParts(t, s.page(adminID, page), form, "permanently deleted")
+
+	for _, since := range []string{s.dateIn(30), s.dateIn(-7)} {
+		s.must(adminID, "POST /groups/3/join", `{"users":[5],"since":"`+since+`"}`)
+		wantAbsent(t, s.page(adminID, page), form)
+		refused := s.posted(page+"/delete", "", http.StatusConflict)
+		wantParts(t, refused, `id="delete" open>`, "This class has pupils", strings.ReplaceAll(list, "&", "&amp;"))
+		s.wantWords(adminID, list, "Citra", "!Budi")
+	}
+
+	s.posted("/admin/people/move", "pick.5=on&class=1&first_day="+s.dateIn(0), http.StatusOK)
+	wantParts(t, s.page(adminID, page), form, "it is archived")
+	s.form(adminID, page+"/delete", "", http.StatusSeeOther)
+}
+
 func TestReviewPage(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -521,6 +542,7 @@ func TestFormsKeepTheirInputWithoutAQuorum(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.node.setUp(t, attendance.PutToken{Name: "gate", Hash: make([]byte, 32)})
+	w.node.setUp(t, attendance.PutGroup{Name: "X-3", Kind: attendance.Class})
 	for path, form := range map[string]struct{ body, kept string }{
 		"/admin/people":            {"name=Dewi&email=dewi@x&role=teacher&password=rahasia+sekali", `value="dewi@x"`},
 		"/admin/people/3":          {"name=Anita&email=ani@x&role=student", `value="Anita"`},
@@ -531,7 +553,7 @@ func TestFormsKeepTheirInputWithoutAQuorum(t *testing.T) {
 		"/admin/groups/1":          {"name=X-9&kind=class", `value="X-9"`},
 		"/admin/groups/1/join":     {"as=member&who=citra@sekolah.test&others.5=stay", "citra@sekolah.test</textarea>"},
 		"/admin/groups/1/leave":    {"as=member&pick.3=on", "Ani"},
-		"/admin/groups/1/delete":   {"", `id="delete" open>`},
+		"/admin/groups/3/delete":   {"", `id="delete" open>`},
 		"/admin/params":            {paramsForm, `value="6"`},
 		"/admin/tokens":            {"name=gate", `value="gate"`},
 		"/admin/tokens/1/revoke":   {"", "gate"},

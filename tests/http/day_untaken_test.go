@@ -118,7 +118,7 @@ func TestAdministratorIsNotAskedForTheRollsOfADeletedClass(t *testing.T) {
 	s.wantDone(s.answer("yes", monday, monday), untakenPage, "school_confirmed")
 	s.wantWords(adminID, untakenPage, "Monday, 23 November 2026 X-1 X-2")
 
-	s.form(adminID, "/admin/groups/2/delete", "", http.StatusSeeOther)
+	s.must(adminID, "DELETE /groups/2", "")
 	s.wantWords(adminID, untakenPage, "Monday, 23 November 2026 X-1", "!X-2")
 }
 

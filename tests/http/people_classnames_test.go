@@ -43,12 +43,3 @@ func TestPupilWhoBecomesATeacherLeavesHerClass(t *testing.T) {
 	s.wantPupilsOn(1, s.dateIn(0), budiID)
 	s.wantPupilsOn(1, s.dateIn(-1), aniID, budiID)
 }
-
-func TestDeletingAClassWarnsOfItsPupils(t *testing.T) {
-	t.Parallel()
-	s := newSchool(t)
-	const warning = "Its pupils will be without a class"
-	wantParts(t, wordsOf(s.page(adminID, "/admin/groups/1")), warning)
-	empty := s.must(adminID, "POST /groups", `{"name":"IX C","kind":"class"}`).doc["id"]
-	wantAbsent(t, wordsOf(s.page(adminID, fmt.Sprint("/admin/groups/", empty))), warning)
-}

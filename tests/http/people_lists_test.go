@@ -212,9 +212,6 @@ func TestDeletedClassKeepsItsPast(t *testing.T) {
 		return []any{s.sheet(november), s.sheet(card), s.letters("group_id=3&from=2026-11-01&to=2026-11-30")}
 	}
 	before := past()
-	if !strings.Contains(s.page(adminID, "/admin/groups/3"), "it is archived") {
-		t.Error("the page does not announce the archive")
-	}
 	s.must(adminID, "DELETE /groups/3", "")
 
 	if diff := cmp.Diff(before, past()); diff != "" {
