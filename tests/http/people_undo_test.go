@@ -81,3 +81,14 @@ func TestDeactivationThroughTheAPICanBeUndone(t *testing.T) {
 		}
 	}
 }
+
+func TestDepartedPupilIsOfferedNoMoveUntilThatIsUndone(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.form(adminID, "/admin/people/3/active", "active=false&last_day="+s.dateIn(0), http.StatusSeeOther)
+	page := s.page(adminID, "/admin/people/3")
+	wantAbsent(t, page, `id="move"`)
+
+	s.must(adminID, departureUndo(t, page), "{}")
+	wantParts(t, s.page(adminID, "/admin/people/3"), `id="move"`)
+}
