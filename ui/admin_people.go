@@ -136,6 +136,8 @@ type PersonAccount struct {
 	Leaving Leaving
 	// UndoRemoval takes back the removal of a person who was entered by mistake.
 	UndoRemoval Undo
+	// Duplicates lists the removed entries with the same name or number, for the form that erases the person.
+	Duplicates []Person
 	// Cancelled contains the plans that were dropped because the pupil has just been moved to another class. It is nil
 	// if no plans were dropped.
 	Cancelled *Plans

@@ -258,6 +258,15 @@ func readPersonAccount(tx *access.Scope, u attendance.User, d *ui.PersonAccount)
 	if d.UndoRemoval, err = readRemovalUndo(tx, u); err != nil {
 		return err
 	}
+	if !u.Active && !u.Erased {
+		duplicates, err := people.RemovedDuplicates(tx.ReadTx, u)
+		if err != nil {
+			return err
+		}
+		for _, other := range duplicates {
+			d.Duplicates = append(d.Duplicates, uiPerson(other))
+		}
+	}
 	return readLeaving(tx, u, d)
 }
 

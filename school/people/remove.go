@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
@@ -85,4 +86,24 @@ func RemoveAll(
 		return nil
 	})
 	return m, anySeq.Load(), err
+}
+
+// RemovedDuplicates returns the removed users who have the name, NIS, NISN or NIP of u. They may be further entries of
+// the same person, whose data stays when u is erased.
+func RemovedDuplicates(tx *store.ReadTx, u attendance.User) (all []attendance.User, _ error) {
+	u = u.WithoutPlaceholders()
+	same := func(a, b string) bool { return a != "" && a == b }
+	for other, err := range tx.UsersWithRemoved() {
+		if err != nil {
+			return nil, err
+		}
+		if !other.Removed || other.Erased || other.ID == u.ID {
+			continue
+		}
+		hasNumber := same(u.NIS, other.NIS) || same(u.NISN, other.NISN) || same(u.NIP, other.NIP)
+		if hasNumber || same(names.Key(u.Name), names.Key(other.Name)) {
+			all = append(all, other)
+		}
+	}
+	return all, nil
 }

@@ -101,6 +101,26 @@ func TestRemovedPupilBlocksNoNewPersonAndCanBeErased(t *testing.T) {
 	wantParts(t, s.page(adminID, "/api/v1/users?identifier=nis:2601"), `"name":"Zahra"`)
 }
 
+func TestEraseFormLinksToRemovedEntriesWithTheSameNameOrNumber(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	byNumber, byName := s.addZahra(), s.enrol("ANI")
+	other, present := s.enrol("Dewi"), s.enrol("Ani")
+	for _, id := range []int{byNumber, byName, other} {
+		s.must(adminID, fmt.Sprintf("POST /users/%d/remove", id), "")
+	}
+	s.must(adminID, "PUT /users/3/identifiers/nis", `{"value":"2601"}`)
+	s.must(adminID, "DELETE /users/3", "")
+
+	link := func(id int) string { return fmt.Sprintf(`href="/admin/people/%d"`, id) }
+	page := s.page(adminID, "/admin/people/3")
+	wantParts(t, page, link(byNumber), link(byName))
+	wantAbsent(t, page, link(other), link(present))
+
+	s.form(adminID, fmt.Sprintf("/admin/people/%d/erase", byName), "confirmed=on", http.StatusSeeOther)
+	wantAbsent(t, s.page(adminID, "/admin/people/3"), link(byName))
+}
+
 func TestRemovalLeavesAClosedMonthAsItWasSigned(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
