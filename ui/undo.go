@@ -23,7 +23,7 @@ type UndoPage struct {
 	At    time.Time
 
 	IsUndone bool
-	Changes  int // number of changes that the undo reverts
+	Changes  int // number of people and groups that the undo changes
 	Reverts  []UndoLine
 	Stays    []UndoLine  // what has changed since
 	Closed   []time.Time // the closed months that get a new revision

@@ -39,7 +39,7 @@ func readUndo(r *request, d *ui.UndoPage) error {
 			return err
 		}
 		d.Kind, d.At = p.Kind.String(), siteZone(tx.Params().Zone).local(p.At)
-		d.IsUndone, d.Changes = p.IsUndone(), p.Reverted()
+		d.IsUndone, d.Changes = p.IsUndone(), countSubjects(p)
 		if d.About, err = aboutAct(p).text(tx.ReadTx, langOf(r.Request)); err != nil {
 			return err
 		}
@@ -55,6 +55,20 @@ func readUndo(r *request, d *ui.UndoPage) error {
 		d.Closed = slices.Compact(d.Closed)
 		return addUndoLines(tx, p, d)
 	})
+}
+
+// countSubjects returns the number of people and groups that an undo changes. A leaver who returns both to the school
+// and to her class counts once. A change that names no person, as that of a group, counts by itself.
+func countSubjects(p undo.Plan) (n int) {
+	seen := make(map[uint64]bool)
+	for _, c := range p.Changes {
+		if c.Stays || c.UserID != 0 && seen[c.UserID] {
+			continue
+		}
+		seen[c.UserID] = true
+		n++
+	}
+	return n
 }
 
 // aboutAct returns the people, the group and the days that an act is about. It names the people only if there are few.

@@ -92,3 +92,14 @@ func TestDepartedPupilIsOfferedNoMoveUntilThatIsUndone(t *testing.T) {
 	s.must(adminID, departureUndo(t, page), "{}")
 	wantParts(t, s.page(adminID, "/admin/people/3"), `id="move"`)
 }
+
+func TestUndoButtonCountsEachLeaverOnce(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	form := "pick.3=on&pick.4=on&pick.5=on&last_day=" + s.dateIn(0)
+	found := undoOfDeparture.FindStringSubmatch(s.posted("/admin/people/leavers", form, http.StatusOK))
+	if found == nil {
+		t.Fatal("the result offers no undo")
+	}
+	s.wantWords(adminID, "/undo/"+found[1], "3 people stay at the school.", "3 return to their", "Undo 3 changes")
+}
