@@ -208,6 +208,9 @@ func (e Event) DataSubject() uint64 {
 
 // Erase returns the user without personal data. The id takes the place of the name, as in "#7".
 func (u User) Erase(now Millis) User {
+	if u.Removed { // The time of the removal determines which closed months she has signed.
+		now = u.UpdatedAt
+	}
 	return User{
 		ID: u.ID, Name: fmt.Sprintf("#%d", u.ID), Role: u.Role, Erased: true, SessionEpoch: u.SessionEpoch + 1,
 		Removed: u.Removed, CreatedAt: u.CreatedAt, UpdatedAt: now,

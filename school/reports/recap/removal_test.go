@@ -59,6 +59,10 @@ func TestRemovedPrincipalSignsOnlyWhatSheHasSigned(t *testing.T) {
 		if got := readSheet(s, class, recap.Days).Principal; len(got) != x.want {
 			t.Errorf("%s: %d principals sign, want %d", name, len(got), x.want)
 		}
+		s.Do(attendance.EraseUser{UserID: head})
+		if got := readSheet(s, class, recap.Days).Principal; len(got) > x.want {
+			t.Errorf("%s: %d principals sign after her erasure, want at most %d", name, len(got), x.want)
+		}
 	}
 }
 
