@@ -74,8 +74,5 @@ func (a *applier) mayBelong(u attendance.User, m store.Membership) (bool, error)
 	if err != nil {
 		return false, err
 	}
-	for _, p := range old.Days {
-		m.Days = m.Days.Without(p)
-	}
-	return len(m.Days) == 0, nil
+	return len(m.Days.Minus(old.Days)) == 0, nil
 }
