@@ -228,6 +228,7 @@ func examples() []example {
 	params := DefaultParams()
 	params.Zone.Changes = append(params.Zone.Changes, ZoneChange{From: 1_800_000_000_000, OffsetS: -3600})
 	promotion := Promotion{From: 4, To: 5, On: 20647, Users: []uint64{7, 8}}
+	undone := UndoStep{Act: 40, Kind: EntryAct, UserID: 7, Reason: "salah", Reverted: 1, IsLast: true, First: 41}
 	details := map[EventType]Detail{
 		TapAccepted: tap, TapDuplicate: duplicate, TapReview: tap, TapRejected: tap, ReviewAccepted: reviewed, ReviewDuplicate: reviewed,
 		ReviewRejected: reviewed, ClaimAccepted: reviewed, ClaimRejected: reviewed,
@@ -258,7 +259,7 @@ func examples() []example {
 		}},
 		LocationsErased: EventRange{3, 40},
 		RecordWithdrawn: reviewed,
-		ActUndone:       UndoStep{Act: 40, Kind: EntryAct, UserID: 7, Reason: "salah", Reverted: 1, IsLast: true},
+		ActUndone:       undone,
 	}
 	named := DefaultParams()
 	named.School = "SMAN 1"

@@ -190,7 +190,10 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 	case FactCreated, FactUpdated, FactDeleted:
 		return validFact(t)
 	case ActUndone:
-		return UndoStep{anyUint(t), ActKind(anyUint(t)), anyUint(t), anyText(t), anyUint(t), anyUint(t), anyBool(t)}
+		return UndoStep{
+			anyUint(t), ActKind(anyUint(t)), anyUint(t), anyText(t), anyUint(t), anyUint(t), anyBool(t),
+			anyUint(t), anyUint(t),
+		}
 	case LocationsErased:
 		return EventRange{anyUint(t), anyUint(t)}
 	case SignedOut:

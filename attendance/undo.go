@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"errors"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance/pb"
 )
@@ -105,10 +106,13 @@ type UndoStep struct {
 
 	Reverted, Stayed uint64 // number of changes in this step that were reverted, and that stay
 	IsLast           bool   // nothing of the act is left to revert
+
+	First    uint64 // seq of the step's first event, which is its decision if it has no other
+	Previous uint64 // seq of the decision of the act's previous step; 0 for none
 }
 
 func (d UndoStep) canon(c codec) Detail {
-	c.fields(&d.Act, (*uint8)(&d.Kind), &d.UserID, &d.Reverted, &d.Stayed, &d.IsLast)
+	c.fields(&d.Act, (*uint8)(&d.Kind), &d.UserID, &d.Reverted, &d.Stayed, &d.IsLast, &d.First, &d.Previous)
 	c.personalFields(&d.Reason)
 	return d
 }
@@ -122,3 +126,19 @@ func (e Event) Restores() bool {
 
 // SetIdentifier sets one identifier of the user. An empty value removes it.
 func (u *User) SetIdentifier(id Identifier) { *u.identifier(id.Kind) = id.Value }
+
+// BadgesSince returns the badges of u that the account lacked in its version old. A NIS or a NISN is a barcode.
+func (u User) BadgesSince(old User) (badges []Identifier) {
+	for _, id := range u.Indexed() {
+		if slices.Contains(old.Indexed(), id) {
+			continue
+		}
+		if id.Kind == NIS || id.Kind == NISN {
+			id.Kind = Barcode
+		}
+		if id.Kind.IsBadge() && !slices.Contains(badges, id) {
+			badges = append(badges, id)
+		}
+	}
+	return badges
+}

@@ -22,24 +22,6 @@ func (a *applier) acceptBadges(u, old attendance.User) error {
 	return a.acceptWaiting(u, assigned, a.today(), maxAcceptedPerCommand)
 }
 
-// acceptRestoredBadges is like acceptBadges for the badges that an undo has given back to u, who has lacked them from
-// the day since on.
-func (a *applier) acceptRestoredBadges(u, old attendance.User, since attendance.Day) error {
-	var restored []attendance.Identifier
-	for _, id := range u.Indexed() {
-		if slices.Contains(old.Indexed(), id) {
-			continue
-		}
-		if id.Kind == attendance.NIS || id.Kind == attendance.NISN {
-			id.Kind = attendance.Barcode
-		}
-		if id.Kind.IsBadge() && !slices.Contains(restored, id) {
-			restored = append(restored, id)
-		}
-	}
-	return a.acceptWaiting(u, restored, since, maxRegained)
-}
-
 // acceptWaiting accepts at most limit waiting check-ins with the badges of u, from the day since until today.
 func (a *applier) acceptWaiting(
 	u attendance.User, badges []attendance.Identifier, since attendance.Day, limit int,

@@ -25,6 +25,7 @@ func (a *applier) undo(b attendance.Undo) (attendance.Outcome, error) {
 		return a.refuse(reason, act.ID)
 	}
 
+	first := a.Meta().Seq + 1
 	if err := a.withoutKey().revertAll(act, step.Reverts); err != nil {
 		return attendance.Outcome{}, err
 	}
@@ -32,6 +33,7 @@ func (a *applier) undo(b attendance.Undo) (attendance.Outcome, error) {
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
+	detail.First, detail.Previous = first, act.LastStep
 	out, err := a.decide(attendance.ActUndone, detail)
 	if err != nil {
 		return attendance.Outcome{}, err
@@ -186,7 +188,7 @@ func (a *applier) revertAccount(act store.Act, x store.Revert) error {
 		return err
 	}
 	since, _ := a.Params().Zone.Day(min(act.At, a.Meta().Clock))
-	return a.acceptRestoredBadges(u, old, since)
+	return a.acceptWaiting(u, u.BadgesSince(old), since, maxRegained)
 }
 
 // revertMemberships stores the earlier memberships of all reverts, and puts them into effect. It records no list

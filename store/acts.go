@@ -24,6 +24,8 @@ type Act struct {
 
 	// Undone is the seq of the event that finished undoing the act, or 0.
 	Undone uint64
+	// LastStep is the seq of the newest decision of an undo that takes several steps, or 0.
+	LastStep uint64
 
 	isNamed   bool
 	decisions []uint64 // of an act without a name, ascending
@@ -51,7 +53,7 @@ func (r *ReadTx) ActOf(seq uint64) (Act, error) {
 	if err != nil {
 		return Act{}, err
 	}
-	act.isNamed = true
+	act.isNamed, act.LastStep = true, row.lastStep
 	return act, nil
 }
 
@@ -91,10 +93,11 @@ type namedAct struct {
 	// These fields are the progress of an undo, which handles the people by descending id.
 	lastUser uint64 // the last person of the finished steps; 0 before the first step
 	reverted uint64 // number of changes that those steps have reverted
+	lastStep uint64 // seq of the last one's decision
 }
 
 func (x *namedAct) fields() []any {
-	return []any{(*uint8)(&x.name.Kind), x.name.Hash[:], &x.lastUser, &x.reverted}
+	return []any{(*uint8)(&x.name.Kind), x.name.Hash[:], &x.lastUser, &x.reverted, &x.lastStep}
 }
 
 func decodeNamedAct(v []byte) (x namedAct, _ error) {
@@ -248,7 +251,7 @@ func (t *Tx) EndUndoStep(act Act, step UndoStep) error {
 			return err
 		}
 		row.lastUser, row.reverted = step.lastUser, row.reverted+reverted
-		reverted = row.reverted
+		reverted, row.lastStep = row.reverted, t.meta.Seq
 		err = t.put(bucketActs, keySeq(act.ID), attendance.EncodeRow(row.fields()...))
 		if err := errors.Join(err, t.releaseName(act.ID, act.By, row.name)); err != nil {
 			return err

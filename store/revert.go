@@ -129,15 +129,26 @@ type planner struct {
 	waiting map[uint64][]attendance.Tap // see hasAttendance; nil until it is read
 }
 
+func (r *ReadTx) newPlanner(act Act) *planner {
+	return &planner{
+		ReadTx: r, act: act, holders: map[string]uint64{}, demoted: map[uint64]bool{}, guardians: map[uint64]int{},
+		ended: map[string]bool{},
+	}
+}
+
+// PlanUndoFor returns the part of [ReadTx.PlanUndo] that is about one user, and reads only that part. act must be a
+// result of [ReadTx.LatestActAbout] for that user.
+func (r *ReadTx) PlanUndoFor(act Act, user uint64) ([]Revert, error) {
+	p := r.newPlanner(act)
+	return p.planPerson(p.rowsBelow(user + 1))
+}
+
 // planStep plans the reverts of at most limit people of a named act, or all reverts of any other act.
 func (r *ReadTx) planStep(act Act, limit int) (UndoStep, error) {
 	if act.IsUndone() {
 		return UndoStep{IsLast: true}, nil
 	}
-	p := planner{
-		ReadTx: r, act: act, holders: map[string]uint64{}, demoted: map[uint64]bool{}, guardians: map[uint64]int{},
-		ended: map[string]bool{},
-	}
+	p := r.newPlanner(act)
 	if act.isNamed {
 		return p.planPeople(limit)
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/undo"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -195,8 +194,8 @@ func (c *command) causes(e attendance.Event) bool {
 	if c.named.Act != 0 {
 		return e.Seq >= c.named.First
 	}
-	if c.Type == attendance.ActUndone {
-		return undo.IsPartOf(c.Event, e)
+	if step, isUndo := c.Detail.(attendance.UndoStep); isUndo {
+		return e.Seq >= step.First
 	}
 
 	// A part has no key of its own, and comes from the same Raft entry as its decision.

@@ -147,8 +147,8 @@ func LatestDeparture(tx *store.ReadTx, user uint64) (store.Act, error) {
 	if err != nil || act.ID == 0 {
 		return store.Act{}, err
 	}
-	reverts, err := tx.PlanUndo(act)
-	if err != nil || !slices.ContainsFunc(reverts, func(x store.Revert) bool { return x.UserID == user && !x.Stays }) {
+	reverts, err := tx.PlanUndoFor(act, user)
+	if err != nil || !slices.ContainsFunc(reverts, func(x store.Revert) bool { return !x.Stays }) {
 		return store.Act{}, err
 	}
 	return act, nil

@@ -66,8 +66,8 @@ type history struct {
 
 // addCheckIns adds the day's records and claims, including those that a correction has discarded.
 func (h *history) addCheckIns() error {
-	counted := checkInsOf(h.facts, h.day)
-	for _, x := range checkInsOf(h.uncorrected(), h.day) {
+	counted := CheckInsOf(h.facts, h.day)
+	for _, x := range CheckInsOf(h.uncorrected(), h.day) {
 		isDiscarded := !slices.ContainsFunc(counted, func(c attendance.Sighting) bool { return c.Seq == x.Seq })
 		if err := h.addCheckIn(Entry{CheckIn: x, IsDiscarded: isDiscarded}); err != nil {
 			return err
@@ -85,8 +85,8 @@ func (h *history) uncorrected() attendance.JudgeInput {
 	return f
 }
 
-// checkInsOf returns the check-ins of all sessions of a day. A stay across two sessions appears once.
-func checkInsOf(f attendance.JudgeInput, day attendance.Day) (all []attendance.Sighting) {
+// CheckInsOf returns the check-ins of all sessions of a day. A stay across two sessions appears once.
+func CheckInsOf(f attendance.JudgeInput, day attendance.Day) (all []attendance.Sighting) {
 	for number := range uint8(attendance.MaxSessions) {
 		for _, x := range f.CheckIns(day, number+1) {
 			if !slices.Contains(all, x) {
@@ -202,7 +202,7 @@ func (h *history) addEnded() error {
 func (h *history) wouldCount(x attendance.Sighting) bool {
 	f := h.uncorrected()
 	f.Records = append(slices.Clip(f.Records), x)
-	return slices.Contains(checkInsOf(f, h.day), x)
+	return slices.Contains(CheckInsOf(f, h.day), x)
 }
 
 // addCodes sets Before and After if e is a correction.

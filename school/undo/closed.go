@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
 )
@@ -58,8 +59,8 @@ func (m closedMonths) addUser(user uint64, days ...attendance.DayRange) error {
 	return nil
 }
 
-// addRevert adds the closed months that a revert affects.
-func (m closedMonths) addRevert(x store.Revert) error {
+// addRevert adds the closed months that a revert affects. since is the day of the act.
+func (m closedMonths) addRevert(x store.Revert, since attendance.Day) error {
 	switch contentOf(x).(type) {
 	case attendance.Note, attendance.Correction:
 		months, err := facts.ChangedMonths(m.s, x.After.Fact.Content, x.Before.Fact.Content)
@@ -72,16 +73,58 @@ func (m closedMonths) addRevert(x store.Revert) error {
 		m.addGroup(x.GroupID, x.Days...)
 		return nil
 	}
-	if x.Kind != store.MembershipRevert {
-		return m.addUser(x.UserID, x.Days...)
+	switch x.Kind {
+	case store.CheckInRevert:
+		return m.addCheckIn(x.After.CheckIn)
+	case store.AccountRevert:
+		return m.addUser(x.UserID, x.Days.Plus(m.daysWithWaitingScans(x, since))...)
+	case store.MembershipRevert:
+		for i, restored := range x.Before.Memberships {
+			if restored.Part == store.Member {
+				m.addGroup(restored.Group, restored.Days.Differences(x.After.Memberships[i].Days)...)
+			}
+		}
+		return nil
+	}
+	return m.addUser(x.UserID, x.Days...)
+}
+
+// addCheckIn adds the closed months of a check-in. One after midnight may belong to the session of the day before.
+func (m closedMonths) addCheckIn(e attendance.Event) error {
+	tap, _ := e.Detail.(attendance.Tap)
+	days, eve := tap.Day.Only(), tap.Day-1
+	source, err := m.s.Register(eve.Only())
+	if err != nil {
+		return err
+	}
+	_, f, err := source.Read(tap.UserID)
+	if err != nil {
+		return err
 	}
 
-	for i, restored := range x.Before.Memberships {
-		if restored.Part == store.Member {
-			m.addGroup(restored.Group, restored.Days.Differences(x.After.Memberships[i].Days)...)
+	if slices.ContainsFunc(register.CheckInsOf(f, eve), func(x attendance.Sighting) bool { return x.Seq == e.Seq }) {
+		days.Since = eve
+	}
+	return m.addUser(tap.UserID, days)
+}
+
+// daysWithWaitingScans returns the days that may change because the undo accepts the scans of a restored badge. These
+// have waited as unknown badges from the day since on. A scan may belong to the session of the day before.
+func (m closedMonths) daysWithWaitingScans(x store.Revert, since attendance.Day) (days attendance.DaySet) {
+	for _, badge := range x.Before.User.BadgesSince(x.After.User) {
+		spellings := []string{badge.Value}
+		if badge.Kind == attendance.MachinePIN {
+			spellings = slices.Collect(attendance.PINSpellings(badge.Value))
+		}
+		for day := since; day < m.past.Until; day++ {
+			for _, badge.Value = range spellings {
+				for range m.s.UnknownBadges(day, badge) {
+					days = days.With(attendance.DayRange{Since: day - 1, Until: day + 1})
+				}
+			}
 		}
 	}
-	return nil
+	return days
 }
 
 // revisions contains what the events of an undo have changed in closed months.
@@ -91,10 +134,6 @@ type revisions struct {
 
 	since attendance.Day // the day of the act
 }
-
-// maxStepGap bounds the search for the earlier steps of an interrupted undo, in events: some days of a large school.
-// A month that only an even earlier step has changed stays a draft, until an administrator closes it again.
-const maxStepGap = 50_000
 
 // readRevisions returns the revisions that an undo needs. last is the seq of its last step. It returns none if no step
 // has a reason, because a change in a closed month requires one.
@@ -115,27 +154,25 @@ func readRevisions(s *access.Scope, last uint64) (recap.Cause, []recap.Selection
 	return r.Cause, r.list(), nil
 }
 
-// readSteps returns what the steps of an act's undo have changed up to the event last, with their newest reason. The
+// readSteps returns what the steps of an act's undo have changed up to the decision last, with their newest reason. The
 // rest of an interrupted undo has no reason if only the earlier steps have changed a closed month.
 func readSteps(s *access.Scope, act store.Act, last uint64) (revisions, error) {
 	r := revisions{closedMonths: newClosedMonths(s)}
 	r.Unsigned = make(map[uint64]attendance.DaySet)
 	r.since, _ = s.Params().Zone.Day(act.At)
 
-	decision := attendance.Event{Seq: last}
-	for seq := last; seq > act.ID && decision.Seq-seq <= maxStepGap; seq-- {
-		e, err := s.Event(seq)
+	for last != 0 {
+		decision, err := s.Event(last)
 		if err != nil {
 			return revisions{}, err
 		}
-		if step, _ := e.Detail.(attendance.UndoStep); step.Act == act.ID {
-			decision, r.Reason = e, cmp.Or(r.Reason, step.Reason)
-		} else if IsPartOf(decision, e) {
-			err = r.addEvent(e)
+		step, _ := decision.Detail.(attendance.UndoStep)
+		for seq := step.First; seq < last; seq++ {
+			if err := r.addEvent(seq); err != nil {
+				return revisions{}, err
+			}
 		}
-		if err != nil {
-			return revisions{}, err
-		}
+		r.Reason, last = cmp.Or(r.Reason, step.Reason), step.Previous
 	}
 	r.Reason = input.Shorten(r.Reason, attendance.MaxName-len("…")) // A revision has less room.
 	r.Users = attendance.Union(r.Users, nil)
@@ -149,7 +186,7 @@ func (p Plan) hasOtherChanges(s *access.Scope) (bool, error) {
 	if len(p.Closed) == 0 {
 		return false, nil
 	}
-	earlier, err := readSteps(s, p.Act.Act, s.Meta().Seq)
+	earlier, err := readSteps(s, p.Act.Act, p.LastStep)
 	if err != nil {
 		return false, err
 	}
@@ -172,17 +209,13 @@ func (p Plan) hasOtherChanges(s *access.Scope) (bool, error) {
 	return recap.HaveChangedBeyond(s, p.Closed, users)
 }
 
-// IsPartOf reports whether e is about a change that a step of an undo has reverted. e must precede the step's decision.
-func IsPartOf(decision, e attendance.Event) bool {
-	step, isStep := decision.Detail.(attendance.UndoStep)
-	// The duplicates of a withdrawn check-in are decided again, on behalf of their own senders.
-	tap, _ := e.Detail.(attendance.Tap)
-	isOwn := e.Principal == decision.Principal || tap.ReviewOf != 0 && tap.UserID == step.UserID
-	return isStep && isOwn && e.Index == decision.Index && e.Key == ""
-}
-
 // addEvent adds what one event of the undo has changed.
-func (r *revisions) addEvent(e attendance.Event) error {
+func (r *revisions) addEvent(seq uint64) error {
+	e, err := r.s.Event(seq)
+	if err != nil {
+		return err
+	}
+
 	effect := e.Effect(r.s.Params().Zone)
 	switch d := e.Detail.(type) {
 	case attendance.MembershipChange:

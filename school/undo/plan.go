@@ -82,6 +82,7 @@ func plan(s *access.Scope, act Act) (Plan, error) {
 	}
 
 	p, closed := Plan{Act: act}, newClosedMonths(s)
+	since, _ := s.Params().Zone.Day(act.At)
 	for _, x := range reverts {
 		change, err := describe(s, x)
 		if err != nil {
@@ -94,7 +95,7 @@ func plan(s *access.Scope, act Act) (Plan, error) {
 		if err := checkRevert(s, x); err != nil {
 			return Plan{}, err
 		}
-		if err := closed.addRevert(x); err != nil {
+		if err := closed.addRevert(x, since); err != nil {
 			return Plan{}, err
 		}
 	}

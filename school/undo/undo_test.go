@@ -341,3 +341,71 @@ func TestInterruptedJobFinishesTheUndo(t *testing.T) {
 		}
 	})
 }
+
+func TestUndoThatRestoresACardRevisesTheMonthOfItsScans(t *testing.T) {
+	s := setUp(schooltest.New(t))
+	card := func(number string) []attendance.Identifier {
+		return []attendance.Identifier{{Kind: attendance.Card, Value: number}}
+	}
+	s.Do(attendance.PutUser{UserID: ani, Identifiers: card("0563537489")})
+	c := s.Caller(admin)
+	c.IsSelf(admin)
+	c.BeginAct(attendance.ImportAct, "job")
+	replaced, err := c.Step(t.Context(), attendance.PutUser{UserID: ani, Identifiers: card("0563537555")})
+	s.Must(err)
+
+	gate := s.Do(attendance.PutToken{Name: "gate", Hash: slices.Repeat([]byte{1}, 32)}).ID
+	s.At(monday+1, "06:50")
+	scan := attendance.CheckIn{Badge: card("0563537489")[0], Kind: attendance.In}
+	s.DoAs(attendance.Principal{Kind: attendance.DevicePrincipal, ID: gate}, scan)
+	s.closeNovember()
+
+	if err := s.run(admin, replaced.Outcome.Seq, ""); !problem.IsCode(err, problem.CodeInvalidBody) {
+		t.Fatalf("without a reason: %v, want invalid_body", err)
+	}
+	s.Must(s.run(admin, replaced.Outcome.Seq, "wrong card"))
+	if all := s.revisions(classA); len(all) != 2 {
+		t.Errorf("got %d revisions, want 2", len(all))
+	}
+}
+
+func TestUndoOfACheckInBelongsToTheMonthOfItsSession(t *testing.T) {
+	const lastOfNovember = monday + 7
+	s := setUp(schooltest.New(t))
+	s.At(lastOfNovember, "06:50")
+	s.CheckIn(attendance.In, ani)
+	s.At(lastOfNovember+1, "01:00")
+	departure := s.DoAs(by(teacher), attendance.CheckIn{UserID: ani, Kind: attendance.Out}).Seq
+	s.At(lastOfNovember+1, "06:50")
+	arrival := s.DoAs(by(teacher), attendance.CheckIn{UserID: budi, Kind: attendance.In}).Seq
+	s.closeNovember()
+
+	if err := s.run(teacher, departure, ""); !problem.IsCode(err, problem.CodeMonthClosed) {
+		t.Errorf("the departure after midnight: %v, want month_closed", err)
+	}
+	s.Must(s.run(teacher, arrival, ""))
+}
+
+func TestStepOfAnUndoIncludesTheCheckInsThatItDecidesAgain(t *testing.T) {
+	s := setUp(schooltest.New(t))
+	c := s.Caller(admin)
+	c.IsSelf(admin)
+	c.BeginAct(attendance.DepartureAct, "leave")
+	left, err := c.Step(t.Context(), attendance.DeactivateUser{UserID: ani})
+	s.Must(err)
+	s.At(monday+1, "06:50")
+	if s.Try(attendance.CheckIn{UserID: ani, Kind: attendance.In}) {
+		t.Fatal("a deactivated pupil has checked in")
+	}
+
+	before := s.Meta()
+	s.Must(s.run(admin, left.Outcome.Seq, ""))
+	decision, err := schooltest.Read(s.School, admin, func(tx *access.Scope) (attendance.Event, error) {
+		return tx.Event(tx.Meta().Seq)
+	})
+	s.Must(err)
+	step, _ := decision.Detail.(attendance.UndoStep)
+	if added := s.Meta().Records - before.Records; step.First != before.Seq+1 || added != 1 {
+		t.Errorf("the step begins at %d and adds %d records, want %d and 1", step.First, added, before.Seq+1)
+	}
+}

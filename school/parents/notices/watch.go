@@ -10,7 +10,6 @@ import (
 	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/gates"
 	"github.com/hadir-school/hadir/school/site/backups"
-	"github.com/hadir-school/hadir/school/undo"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -227,9 +226,10 @@ func (w *watcher) noteStatement(e attendance.Event, d pupilDay) {
 
 // noteReturns records the accounts that a step of an undo has restored. Their events precede its decision.
 func (w *watcher) noteReturns(v *view, decision attendance.Event) error {
-	for seq := decision.Seq - 1; seq >= v.Meta().FirstSeq; seq-- {
+	step, _ := decision.Detail.(attendance.UndoStep)
+	for seq := max(step.First, v.Meta().FirstSeq); seq < decision.Seq; seq++ {
 		e, err := v.Event(seq)
-		if err != nil || !undo.IsPartOf(decision, e) {
+		if err != nil {
 			return err
 		}
 		if d, isAccount := e.Detail.(attendance.UserChange); isAccount {
