@@ -2,6 +2,7 @@ package roster
 
 import (
 	"maps"
+	"reflect"
 	"slices"
 )
 
@@ -13,6 +14,10 @@ import (
 // changes, whatever keeps the remaining guesses as they were shown.
 func revise(shown Result, next Mapping) (Mapping, error) {
 	next = next.keepingTicks(shown.Sheets)
+	if next.equal(shown.Mapping.keepingTicks(shown.Sheets)) { // No guess can change, so the file needs no parsing.
+		return next, nil
+	}
+
 	before, err := shown.parseWith(shown.Mapping)
 	if err != nil {
 		return next, err
@@ -39,6 +44,13 @@ func revise(shown Result, next Mapping) (Mapping, error) {
 			return next, err
 		}
 	}
+}
+
+// equal reports whether two results of keepingTicks state the same.
+func (m Mapping) equal(other Mapping) bool {
+	hasSameColumns := maps.Equal(m.Columns, other.Columns) // A nil map equals an empty one.
+	m.Columns, other.Columns = nil, nil
+	return hasSameColumns && reflect.DeepEqual(m, other)
 }
 
 // parseWith parses the file of a preview with a mapping.

@@ -78,3 +78,19 @@ func TestOnlyTheUserChangesTicksAndColumns(t *testing.T) {
 		}
 	}
 }
+
+func TestUnchangedMappingKeepsItsTicksWithoutParsing(t *testing.T) {
+	const sheets = `{"7A":{"class":"VII A"}}`
+	var shown Result // It has no file, so parsing fails.
+	shown.Sheets, shown.Mapping = []Sheet{{Name: "7A", Read: true}, {Name: "Nilai"}}, mappingOf(t, sheets, `{}`).Mapping
+	shown.Mapping.Columns = nil
+
+	next, err := revise(shown, mappingOf(t, sheets, `{}`).Mapping)
+	must(t, err)
+	if !next.Sheets["7A"].isRequired() || !next.Sheets["Nilai"].isSkipped() || !next.Undecided["Nilai"] {
+		t.Errorf("the next mapping is %+v", next)
+	}
+	if _, err := revise(shown, mappingOf(t, `{"7A":{"class":"VII B"}}`, `{}`).Mapping); err == nil {
+		t.Error("the file was not parsed for another class")
+	}
+}
