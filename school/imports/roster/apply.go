@@ -210,6 +210,9 @@ func (r *run) putUser(ctx context.Context, w *work) error {
 	if err != nil {
 		return err
 	}
+	if err := r.leaveAsPupil(ctx, w); err != nil {
+		return err
+	}
 	if !w.put.IsEmpty() {
 		id, err := r.put(ctx, w)
 		if err != nil {
@@ -220,6 +223,19 @@ func (r *run) putUser(ctx context.Context, w *work) error {
 	w.isPut, w.slip = true, generated != ""
 	if !r.DryRun {
 		w.Password = generated
+	}
+	return nil
+}
+
+// leaveAsPupil takes a pupil who joins the staff out of her classes.
+func (r *run) leaveAsPupil(ctx context.Context, w *work) error {
+	for _, m := range w.moves {
+		if m.step != leaveAsPupil {
+			continue
+		}
+		if _, err := r.step(ctx, m.command([]uint64{w.ID})); err != nil {
+			return err
+		}
 	}
 	return nil
 }
@@ -243,7 +259,9 @@ func (r *run) move(ctx context.Context, rows []*work, report *Report) error {
 	byMove, position := make(map[move][]*work), make(map[*attendance.Group]int)
 	for _, w := range rows {
 		for _, m := range w.moves {
-			byMove[m] = append(byMove[m], w)
+			if m.step != leaveAsPupil { // putUser has made that move.
+				byMove[m] = append(byMove[m], w)
+			}
 		}
 	}
 	for i, g := range r.groups {

@@ -27,7 +27,8 @@
 //   - One command creates a user with all identifiers. A group, or a user without an identifier, is created under an
 //     idempotency key derived from the name. Even concurrent imports of a file therefore create no duplicates.
 //   - Generated passwords are derived from a per-job secret, so every run of a job reports the same passwords.
-//   - An existing password changes only with ReplacePasswords. Only the class column can end a membership.
+//   - An existing password changes only with ReplacePasswords.
+//   - A row ends a membership only by its class column, or by making a pupil a member of the staff.
 //   - An empty cell keeps the stored value, except for the class in a file that is imported as a complete list.
 //   - Missing users are deactivated only if every row was accepted, and every sheet was read or left out by the user.
 //     An unread row might refer to them.

@@ -30,8 +30,11 @@ type move struct {
 type step int
 
 const (
+	// leaveAsPupil ends a class of a pupil who joins the staff. It precedes the change of her role, because only the
+	// old role makes a resumed import plan it again.
+	leaveAsPupil step = iota
 	// makeRoom ends a membership that a join replaces. If it came later, a resumed import would not plan it again.
-	makeRoom step = iota
+	makeRoom
 	// join also takes a pupil out of all other classes, so she is never without one.
 	join
 	// joinSecond adds a class from today on, and keeps the others. A later join would end it.
@@ -138,6 +141,9 @@ func (p *planner) planMoves(w *work, e *entry, role attendance.Role) error {
 	if err != nil {
 		return err
 	}
+	if w.old.Role == attendance.Student && role != attendance.Student {
+		all = p.planLeavesAsPupil(w, all)
+	}
 	// have contains the user's groups on the day of the import. later also contains those that begin afterwards.
 	have, later := p.during(all, p.On.Only()), p.during(all, p.On.Onwards())
 	if !w.old.Active { // A person who returns must rejoin the groups that the departure has ended.
@@ -179,6 +185,27 @@ func (p *planner) planMoves(w *work, e *entry, role attendance.Role) error {
 		return p.planFirstDay(w, all)
 	}
 	return nil
+}
+
+// planLeavesAsPupil plans that a pupil who joins the staff leaves her present and planned classes. Her role changes at
+// once, so she leaves them today at the latest. It returns her other memberships.
+func (p *planner) planLeavesAsPupil(w *work, all []store.Membership) (others []store.Membership) {
+	day := min(p.On, p.today)
+	for _, m := range all {
+		g := p.byID[m.Group]
+		if g == nil || g.Kind != attendance.Class || m.Part != store.Member || !m.Days.Overlaps(day.Onwards()) {
+			others = append(others, m)
+			continue
+		}
+
+		w.moves = append(w.moves, move{seat: seat{g, m.Part}, step: leaveAsPupil, days: noDaysFrom(day)})
+		if m.Days.Overlaps(day.Only()) {
+			w.Status, w.OldClass = Moved, strings.Join(classNames(p.during(all, day.Only())), ", ")
+		} else {
+			w.change("later_classes")
+		}
+	}
+	return others
 }
 
 // planJoins plans that a user joins the named groups for some days. The command that joins a class takes a student out

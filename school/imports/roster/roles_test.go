@@ -3,10 +3,12 @@ package roster
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/schooltest"
 )
@@ -79,4 +81,47 @@ func TestEachChangeOfAdministratorsIsReportedAndMustHaveBeenPreviewed(t *testing
 	if !r.IsOutdated || !r.DryRun || len(r.AdminChanges()) != 4 || fmt.Sprint(r.Needs) != "[admins]" {
 		t.Errorf("the import reports %+v", r)
 	}
+}
+
+// The import applies from next week, but the role changes today. Sari also has a planned move to 8A.
+func TestPupilWhoJoinsTheStaffLeavesHerClasses(t *testing.T) {
+	const asPupil, asStaff = "nama,username,kelas\nSari,sari,", "nama,username,peran\nSari,sari,guru\n"
+	const today = schooltest.Monday + 2
+	schooltest.EachFault(t, func(s *schooltest.School, inject func(func())) {
+		admin := s.AddUser("Admin", attendance.Admin)
+		_, err := runImport(s, admin, asPupil+"7A", spec{Secret: []byte("first")})
+		s.Must(err)
+		_, err = runImport(s, admin, asPupil+"8A", spec{Options: Options{On: today + 20}, Secret: []byte("second")})
+		s.Must(err)
+		s.At(today, "06:00")
+
+		shown, err := runImport(s, admin, asStaff, spec{Options: Options{DryRun: true, On: today + 7}})
+		s.Must(err)
+		sari := shown.Items[0]
+		if sari.Status != Moved || sari.OldClass != "7A" || sari.Class != "" {
+			s.T.Errorf("the dry run reports %+v", sari)
+		}
+
+		how := spec{Options: Options{On: today + 7}, Secret: []byte("third")}
+		inject(func() { _, err = runImport(s, admin, asStaff, how) })
+		if err != nil {
+			_, err = runImport(s, admin, asStaff, how)
+			s.Must(err)
+		}
+		var classes []attendance.DayRange
+		_, err = s.Caller(admin).Read(s.T.Context(), access.Strong, func(tx *access.Scope) error {
+			all, err := tx.MembershipsOf(sari.ID)
+			if err != nil {
+				return err
+			}
+			for _, m := range all {
+				classes = append(classes, m.Days...)
+			}
+			return nil
+		})
+		s.Must(err)
+		if !slices.Equal(classes, []attendance.DayRange{{Since: schooltest.Monday, Until: today}}) {
+			s.T.Errorf("Sari is in a class on %v", classes)
+		}
+	})
 }
