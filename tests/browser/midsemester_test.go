@@ -57,14 +57,14 @@ func TestSchoolThatStartsInMidSemesterPrintsATrueReportCard(t *testing.T) {
 
 	s.startAt(monday.Add(7*time.Hour + 10*time.Minute))
 	s.setUp()
-	s.importList(names, "New pupils 6", "they cannot sign in yet")
+	s.importList(names, "6 new pupils", "they cannot sign in yet")
 	s.countFrom(monday)
 	class := s.classID("7A")
 	s.takeRoll(class, 0)
 
 	s.startAt(monday.AddDate(0, 0, 1).Add(15 * time.Hour))
 	s.signIn(lateAdmin)
-	s.importList(numbers, "Changed 6", "by the name alone")
+	s.importList(numbers, "6 updated", "by the name alone")
 	s.wantEachPupilOnce()
 	s.takeRoll(class, 1)
 
@@ -207,7 +207,7 @@ func (s *lateSchool) importList(file, totals, warning string) {
 	s.follow("button.main")
 
 	s.awaitText(".refusals", warning)
-	if got := strings.Join(strings.Fields(s.text(".totals")), " "); got != totals {
+	if got := strings.Join(strings.Fields(s.text("#totals")), " "); got != totals {
 		s.fail(fmt.Sprintf("the preview counts %q, want %q", got, totals))
 	}
 	s.follow(".report button.main")

@@ -10,7 +10,6 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/imports/roster"
-	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const namesAndClasses = "NO,NAMA,KELAS,LEVEL\n1,Dewi Sartika,7A,siswa\n2,M. Rizky,7A,siswa\n3,Dewi Sartika,7B,siswa\n" +
@@ -30,9 +29,8 @@ func warningsAboutNames(r roster.Report) string {
 func TestLaterListCompletesPeopleWithoutNumbers(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
-	body := w.wantPage(w.get(adminID, w.preview(namesAndClasses)), http.StatusOK,
-		"<dt>Siswa baru</dt><dd>3</dd>", "<dt>Guru baru</dt><dd>1</dd>", "memuat 4 orang baru tanpa nomor")
-	wantAbsent(t, body, texttest.Phrase(t, "import.created.admin", "Admin baru"))
+	w.wantPage(w.get(adminID, w.preview(namesAndClasses)), http.StatusOK,
+		">3 siswa baru, dan 1 guru baru</h2>", "memuat 4 orang baru tanpa nomor")
 
 	first := w.importFile(namesAndClasses, "generate_passwords=true")
 	w.wantOutcomes(first, "created, created, created, created")

@@ -86,16 +86,17 @@ func TestPreviewAsksAboutLikelyMatches(t *testing.T) {
 	w.importFile(firstList, "")
 	before, page := w.node.proposals(), w.preview(correctedList)
 	body := w.wantPage(w.get(adminID, page), http.StatusOK, "Apakah ini orang yang sama?", "Semua sama",
+		">1 siswa baru, 1 tetap, dan 4 pertanyaan perlu dijawab</h2>",
 		"Baris 3 berisi <strong>Muhammad Rizki</strong>, 7A.", "Di sekolah ada <strong>M. Rizki</strong>, 7A,")
-	wantAbsent(t, body, applyButton, "Ditolak")
+	wantAbsent(t, body, applyButton, "Ditolak", "baris ditolak")
 	w.wantPage(w.postForm(adminID, page, readsSheet), http.StatusBadRequest)
 
 	// A changed answer is shown before it is applied.
 	cahya := regexp.MustCompile(`name="(match-[0-9a-f]+)" value="(\d+)"`).FindStringSubmatch(body)
 	page = w.next(page, "match-all=same&"+cahya[1]+"=new")
-	w.wantPage(w.get(adminID, page), http.StatusOK, "<dt>Siswa baru</dt><dd>2</dd>", applyButton)
+	w.wantPage(w.get(adminID, page), http.StatusOK, ">2 siswa baru, ", applyButton)
 	page = w.next(page, cahya[1]+"="+cahya[2])
-	w.wantPage(w.get(adminID, page), http.StatusOK, "<dt>Siswa baru</dt><dd>1</dd>", applyButton)
+	w.wantPage(w.get(adminID, page), http.StatusOK, ">1 siswa baru, ", applyButton)
 	if w.node.proposals() != before {
 		t.Fatal("an answer has changed the school")
 	}

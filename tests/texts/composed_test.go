@@ -257,7 +257,7 @@ func ofAdmins(s *source) map[string]values {
 
 		"field.*":        fields.and(roster.Fields(), s.among(templates, "row")),
 		"flaw.*":         s.from("school/imports/calendar", "Code").but("table").and(s.among(pages, "known upload")),
-		"import.*":       s.from(lists, "Status").but("unknown").and(roles.after("created."), s.among(pages, "open")),
+		"import.*":       s.from(lists, "Status").but("unchanged error"),
 		"import.sheet.*": s.from(lists, "LeftOut").but("choice"),
 		"import.title.*": roles.but("admin"),
 		"phoneowner.*":   s.from(rules, "relationNames").and(s.among(lists, "pupil")),
