@@ -12,8 +12,6 @@ type Import struct {
 	// On and Passwords are values in the form. On is the pupils' first day in their new classes. Passwords says who
 	// gets a generated password: "missing" for the people without a password, "all", or "" for no person.
 	On, Passwords string
-	// Proposed is the default of On. Only another day counts as chosen.
-	Proposed string
 	// Deactivate reports whether the import deactivates the people who are missing from the file.
 	Deactivate bool
 	IsTeachers bool   // the user has said that the file lists teachers
@@ -87,6 +85,7 @@ type Report struct {
 	Ticks     []ImportTick
 	Homerooms []ImportHomeroom
 	Phones    ImportPhones
+	FirstDays ImportFirstDays
 	// Warnings and Skipped list the rows with a warning, and the skipped lines. Each has one list for each cause.
 	Warnings, Skipped []ImportList
 	// Reading shows how the file was interpreted. It is nil unless the file can be checked again.

@@ -56,3 +56,13 @@ type ImportPhones struct {
 	Count       int
 	AreReplaced bool
 }
+
+// ImportFirstDays counts the stored pupils who have no attendance before the day of an import.
+type ImportFirstDays struct {
+	Count    int
+	Names    []string // some of the pupils
+	AreMoved bool     // that day becomes their first day
+}
+
+// Others returns the number of pupils who are not among Names.
+func (f ImportFirstDays) Others() int { return f.Count - len(f.Names) }

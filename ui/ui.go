@@ -104,12 +104,13 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"t":      text,
 		"known":  known,
 		"hosted": func() bool { return p.isHosted },
-		// count returns the text of a number. For 1 it uses the key with ".one", if there is one.
-		"count": func(key string, n any) (string, error) {
+		// count returns the text of a number. For 1 it uses the key with ".one", if there is one. more fills
+		// the further placeholders.
+		"count": func(key string, n any, more ...any) (string, error) {
 			if fmt.Sprint(n) == "1" && known(key+".one") {
 				key += ".one"
 			}
-			return text(key, number(n))
+			return text(key, append([]any{number(n)}, more...)...)
 		},
 		// say returns a text with a list of values. It writes times as dates, and groups the digits of counts.
 		"say": func(key string, values []any) (string, error) {

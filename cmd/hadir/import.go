@@ -52,7 +52,7 @@ type userImportCmd struct {
 
 	ReplacePhones bool     `help:"Replace guardians' phone numbers that differ from the file."`
 	Match         []string `help:"Answer to a question: same, new or a user's id. * means all." placeholder:"ID=ANSWER"`
-	Confirm       []string `help:"Accept an implausible result: moves_down or staff_class." placeholder:"RESULT"`
+	Confirm       []string `help:"Accept a result: moves_down, staff_class or first_days." placeholder:"RESULT"`
 }
 
 // Run implements the command.

@@ -4510,7 +4510,8 @@ paths:
           in: query
           description: >-
             First day in the new groups; today by default. If it is given, it also becomes the first day of a pupil who
-            has only been in the class of her line, and has no attendance before that day.
+            has only been in the class of her line, and has no attendance before that day. A first day in the past
+            stays, with the warning kept_first_day, unless confirm contains first_days.
           schema: {type: string}
         - name: matches
           in: query
@@ -4521,7 +4522,7 @@ paths:
           schema: {type: string}
         - name: confirm
           in: query
-          description: The needs moves_down and staff_class that are confirmed, separated by commas.
+          description: Any of the needs moves_down and staff_class, and first_days (see on), separated by commas.
           schema: {type: string}
         - name: replace_phones
           in: query

@@ -11,12 +11,12 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// The preview of an import asks whether a line is about a stored person, whether to replace phone numbers, and whether
-// an implausible result is meant. This file builds those parts, and reads the answers.
+// The preview of an import asks whether a line is about a stored person, whether to replace phone numbers or move
+// first days, and whether an implausible result is meant. This file builds those parts, and reads the answers.
 
 const (
 	manyQuestions = 3 // from this number on, the page offers one answer for all
-	tickExamples  = 5 // people who are shown above a checkbox
+	tickExamples  = 5 // people who are shown above a checkbox, or with the offer to move first days
 )
 
 func questionInput(q roster.Question) string { return "match-" + q.ID }
@@ -27,6 +27,13 @@ func readChoices(values url.Values, checked roster.Result) (c roster.Choices, ch
 	c.ReplacePhones = checked.ReplacePhones
 	if values.Has("phones") {
 		c.ReplacePhones, changed = values.Get("phones") == "replace", true
+	}
+	c.FirstDays = checked.FirstDays
+	switch values.Get("first_days") {
+	case "move":
+		c.FirstDays, changed = roster.MoveAllFirstDays, true
+	case "keep":
+		c.FirstDays, changed = roster.KeepFirstDays, true
 	}
 
 	// An answer for all replaces the earlier answers, but not those that the same form has changed.
@@ -148,6 +155,27 @@ func uiPhones(r roster.Result) ui.ImportPhones {
 	}
 	return out
 }
+
+// uiFirstDays returns the pupils whose first day an import moves, or could move.
+func uiFirstDays(r roster.Result) ui.ImportFirstDays {
+	var names []string
+	for _, d := range r.Warnings {
+		if isKeptFirstDay(d) {
+			names = append(names, d.Text)
+		}
+	}
+	for _, row := range r.Items {
+		if row.MovesFirstDay() {
+			names = append(names, row.Name)
+		}
+	}
+	return ui.ImportFirstDays{
+		Count: len(names), Names: names[:min(len(names), tickExamples)],
+		AreMoved: r.FirstDays == roster.MoveAllFirstDays,
+	}
+}
+
+func isKeptFirstDay(d roster.Diagnostic) bool { return d.Code == roster.KeptFirstDay }
 
 // isMistaken reports whether a row is refused for another reason than an open question.
 func isMistaken(row roster.Row) bool {

@@ -104,9 +104,9 @@ func (a *API) postImport(r *auth.Request) error {
 		DryRun: q.Flag("dry_run"), DeactivateMissing: q.Flag("deactivate_missing"),
 		GeneratePasswords: q.Flag("generate_passwords"), ReplacePasswords: q.Flag("replace_passwords"),
 		Mapping: roster.ReadMapping(q), Answers: roster.ReadAnswers(q), Accepted: roster.ReadConfirmed(q),
-		ReplacePhones: q.Flag("replace_phones"),
+		ReplacePhones: q.Flag("replace_phones"), FirstDays: roster.ReadFirstDays(q),
 	}
-	options.On, options.MovesFirstDay = q.Day("on")
+	options.On, _ = q.Day("on")
 	if err := q.Done(); err != nil {
 		return err
 	}

@@ -289,7 +289,8 @@ func (p *schoolPair) wrongImport() []int {
 		name := pairName(id) + anyOf(p.Rand, "", "", " Putri")
 		file += fmt.Sprintf("%s,%d,X-%d,0812345699%02d\n", name, 1000+id, 1+p.IntN(3), id)
 	}
-	query := fmt.Sprintf("on=%s&deactivate_missing=%t&replace_phones=true", p.recentDay(), p.IntN(2) == 0)
+	const format = "on=%s&deactivate_missing=%t&replace_phones=true&confirm=first_days"
+	query := fmt.Sprintf(format, p.recentDay(), p.IntN(2) == 0)
 	query += "&matches=" + url.QueryEscape(`{"*":"new"}`)
 	p.t.Log(p.today, query, file)
 	if report := p.erring.importer.finish(p.erring.importer.send(file, query)); report.Created != 3 {

@@ -184,27 +184,67 @@ func TestNewHomeroomTeacherReplacesTheOldOne(t *testing.T) {
 		"Wali kelas 8A: Lina, menggantikan Dewi.", "9B menjadi tanpa wali kelas.")
 }
 
-func TestChosenLaterDayMovesTheFirstDayOfPupilsWithoutAttendance(t *testing.T) {
-	t.Parallel()
+const firstDayList = "nama,email,kelas,grup\nAni,ani@sekolah.test,X-1,Koor\nBudi,budi@sekolah.test,X-1,Koor\n"
+
+// newWorldWithAbsentPupil returns a school on Tuesday. Ani and Budi have started on Monday, and only Ani has come.
+func newWorldWithAbsentPupil(t *testing.T) importWorld {
+	t.Helper()
 	w := newImportWorld(t)
-	const file = "nama,email,kelas,grup\nAni,ani@sekolah.test,X-1,Koor\nBudi,budi@sekolah.test,X-1,Koor\n"
-	w.importFile(file, "")
+	s := school{w.world}
+	s.must(adminID, "POST /schedules", `{"name":"Reguler",`+weekFrom("2026-11-01", usualDay)+`}`)
+	s.must(adminID, "POST /assignments", `{"to":"site","schedule_id":1,"since":"2026-11-01"}`)
+	w.importFile(firstDayList, "")
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
 	w.clock.Advance(24 * time.Hour)
 	w.token[adminID] = w.longToken(adminID)
-	w.wantOutcomes(w.importFile(file, ""), "unchanged, unchanged")
+	return w
+}
 
-	// The day that the form proposes is not a choice.
-	for proposed, want := range map[string]bool{w.day(2): false, w.day(0): true} {
-		page := w.upload(strings.Replace(upload(file, "proposed", proposed), "2026-11-23", w.day(2), 1))
-		w.work()
-		body := w.wantPage(w.get(adminID, page.Header.Get("Location")), http.StatusOK)
-		if strings.Contains(body, "Hari pertama dimundurkan") != want {
-			t.Errorf("the form proposed %s, and the first day moves: %t", proposed, !want)
-		}
+func TestPastFirstDayMovesOnlyIfConfirmed(t *testing.T) {
+	t.Parallel()
+	w := newWorldWithAbsentPupil(t)
+	for _, query := range []string{"", "confirm=first_days"} {
+		r := w.importFile(firstDayList, query)
+		w.wantOutcomes(r, "unchanged, unchanged")
+		w.wantWarnings(r)
 	}
 
-	w.wantOutcomes(w.importFile(file, "on="+w.day(2)), "unchanged, updated first_day")
+	r := w.importFile(firstDayList, "on="+w.day(2))
+	w.wantOutcomes(r, "unchanged, unchanged")
+	w.wantWarnings(r, "3 first_day stays 2026-11-23, with any absences since")
+	w.wantMembers(-1, "[3 4]", "[5]", "[3 4]")
+
+	w.wantOutcomes(w.importFile(firstDayList, "confirm=first_days&on="+w.day(2)), "unchanged, updated first_day")
 	w.wantMembers(-1, "[3]", "[5]", "[3]")
 	w.wantMembers(2, "[3 4]", "[5]", "[3 4]")
+}
+
+func TestComingFirstDayMovesToTheGivenDay(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	const file = "nama,nis,kelas\nWulan,1,X-2\n"
+	w.importFile(file, "")
+	w.wantOutcomes(w.importFile(file, "on="+w.day(3)), "updated first_day")
+	w.wantMembers(2, "[3 4]", "[5]")
+}
+
+func TestPreviewOffersToMoveFirstDays(t *testing.T) {
+	t.Parallel()
+	w := newWorldWithAbsentPupil(t)
+	page := w.upload(strings.Replace(upload(firstDayList), "2026-11-23", w.day(0), 1)).Header.Get("Location")
+	w.work()
+	const offer, question = `name="first_days" value="move"`, `id="past"`
+	body := w.wantPage(w.get(adminID, page), http.StatusOK,
+		">2 tetap</h2>", "1 siswa belum pernah hadir sebelum", "(Budi)", offer)
+	wantAbsent(t, body, applyButton, question, "confirm first_days")
+
+	page = w.next(page, "first_days=move")
+	w.wantPage(w.get(adminID, w.next(page, "first_days=keep")), http.StatusOK, ">2 tetap</h2>", offer)
+	page = w.next(page, "check=on")
+	w.wantPage(w.get(adminID, page), http.StatusOK, "Hari pertama 1 siswa menjadi", question, applyButton)
+	w.wantMembers(-1, "[3 4]", "[5]", "[3 4]")
+
+	w.wantPage(w.get(adminID, w.next(page, "")), http.StatusOK, "Sudah diimpor")
+	w.wantMembers(-1, "[3]", "[5]", "[3]")
+	w.wantMembers(0, "[3 4]", "[5]", "[3 4]")
 }

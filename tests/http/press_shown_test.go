@@ -108,8 +108,6 @@ var technicalFields = slices.Concat(
 	strings.Fields("why"),
 	// They prevent a repetition, or detect a change since the page was shown.
 	strings.Fields("key seq version seen was shown evidence confirmed open shape received_since received_until"),
-	// It only tells whether the user has changed the visible date.
-	strings.Fields("proposed"),
 	// They select the next page.
 	strings.Fields("back return next cursor"),
 	// They select the entries that the form's row or card describes.

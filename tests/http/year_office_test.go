@@ -258,29 +258,9 @@ func (o *office) importAgain(changed *trueYear, day attendance.Day) {
 		if c.isActive && (class == "" && !joinsLater || class != c.on(day)) {
 			c.set(day, class)
 			c.isActive = class != ""
-		} else if c.isActive && day != o.today {
-			o.postponeFirstDay(c, day)
 		}
 	}
 	o.importList(changed, file, day, "on")
-}
-
-// postponeFirstDay makes the chosen date of an import the first day of a child, as no child here has any attendance.
-// A child who has changed or left a class, or whose earlier days are in a closed month, keeps the first day.
-func (o *office) postponeFirstDay(c *trueChild, day attendance.Day) {
-	class := c.on(day)
-	first := slices.IndexFunc(c.classes[:], func(name string) bool { return name != "" })
-	if class == "" || slices.ContainsFunc(c.classes[first:], func(name string) bool { return name != class }) {
-		return
-	}
-
-	earlier := attendance.DayRange{Since: wholeYear.Since + attendance.Day(first), Until: day}
-	for month, signed := range o.signed {
-		if signed[class] != "" && (attendance.DaySet{month}).Overlaps(earlier) {
-			return
-		}
-	}
-	clear(c.classes[first : day-wholeYear.Since])
 }
 
 // moveClassesUp enters the promotion with one repeater, and imports the new pupils.

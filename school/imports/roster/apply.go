@@ -128,6 +128,9 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 		if w.slip {
 			report.Slips++
 		}
+		if w.keptFirstDay != 0 && w.Status != Refused {
+			report.Warnings = append(report.Warnings, w.firstDayWarning())
+		}
 		for _, why := range w.warnings {
 			if NeedOf(why.Code) == ChangesAdmins && !w.isPut { // The row was refused, so the role stays.
 				continue

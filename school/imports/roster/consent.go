@@ -31,11 +31,14 @@ const (
 	DeactivatesMany Need = "confirm" // more than a fifth of the school
 )
 
-// ReadConfirmed reads the parameter confirm, a list with commas.
+// ReadConfirmed reads the needs in the parameter confirm, a list with commas.
 func ReadConfirmed(q *input.Query) (all []Need) {
 	for word := range strings.FieldsFuncSeq(q.Text("confirm"), func(r rune) bool { return r == ',' }) {
+		if word == confirmFirstDays { // See ReadFirstDays.
+			continue
+		}
 		if need := Need(word); need != MovesDown && need != StaffClass {
-			q.Wrong("confirm", invalid.Choice, "moves_down, staff_class")
+			q.Wrong("confirm", invalid.Choice, "moves_down, staff_class, first_days")
 			return nil
 		}
 		all = append(all, Need(word))

@@ -46,6 +46,7 @@
 //     differs from its preview (consent.go).
 //   - All commands of a job form one act, which can be undone.
 //   - An import never cancels a planned last day, and a new homeroom teacher replaces the old one (homerooms.go).
+//   - A first day in the past moves only if the user has asked for that (firstday.go).
 //   - A row renames a user only if enough other data confirms that they are the same person (identity.go).
 //   - A malformed identifier that is already stored still matches its user, and is kept.
 //   - A phone number is imported only if its column title or the Mapping identifies its owner. An import never

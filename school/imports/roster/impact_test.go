@@ -96,7 +96,7 @@ func TestLaterFirstDayNamesItsPastDaysAndSparesAClosedMonth(t *testing.T) {
 	s.Must(err)
 
 	s.At(schooltest.Monday+10, "09:00")
-	check := spec{Options: Options{DryRun: true, On: schooltest.Monday + 3, MovesFirstDay: true}}
+	check := spec{Options: Options{DryRun: true, On: schooltest.Monday + 3, FirstDays: MoveAllFirstDays}}
 	r, err := runImport(s, admin, file, check)
 	s.Must(err)
 	if r.Updated != 1 || len(r.People) != 1 || r.People[0].Removed != 3 {

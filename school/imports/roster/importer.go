@@ -59,9 +59,8 @@ type Options struct {
 	Accepted []Need `json:",omitempty"`
 	// ReplacePhones lets the file replace the stored phone numbers of guardians.
 	ReplacePhones bool `json:",omitempty"`
-	// MovesFirstDay means that the user has chosen On. It then also becomes the first day of each pupil who is already
-	// in the class of her line, but has no attendance before that day.
-	MovesFirstDay bool `json:",omitempty"`
+	// FirstDays states whether On also becomes the first day of stored pupils.
+	FirstDays FirstDays `json:",omitempty"`
 	// FileName is shown with the result. Optional.
 	FileName string `json:",omitempty"`
 }
@@ -105,9 +104,10 @@ type Result struct {
 
 // Choices contains what the user can change in a preview.
 type Choices struct {
-	Mapping       Mapping `json:"mapping,omitzero"`
-	Answers       Answers `json:"answers,omitempty"`
-	ReplacePhones bool    `json:"replace_phones,omitempty"`
+	Mapping       Mapping   `json:"mapping,omitzero"`
+	Answers       Answers   `json:"answers,omitempty"`
+	ReplacePhones bool      `json:"replace_phones,omitempty"`
+	FirstDays     FirstDays `json:"first_days,omitempty"`
 }
 
 // Consent contains what a person has confirmed after a dry run.
@@ -152,7 +152,7 @@ func (m *Importer) Recheck(ctx context.Context, c *access.Caller, dryRun jobs.Jo
 	}
 	s.DryRun, s.KeepFile = true, true
 	s.Answers, s.ReplacePhones = how.Answers, how.ReplacePhones
-	s.Accepted = nil
+	s.FirstDays, s.Accepted = how.FirstDays, nil
 	if s.Mapping, err = revise(result, how.Mapping); err != nil {
 		return jobs.Job{}, err
 	}
@@ -299,7 +299,7 @@ func (m *Importer) Run(
 		"updated", result.Updated, "moved", result.Moved, "deactivated", result.Deactivated, "errors", result.Errors)
 	if r.KeepFile {
 		result.File, result.Plan = t.File, plan
-		result.Choices = Choices{r.Mapping, r.Answers, r.ReplacePhones}
+		result.Choices = Choices{r.Mapping, r.Answers, r.ReplacePhones, r.FirstDays}
 		result.Examples, result.Fault = file.examples, file.fault
 	}
 	out.Body, err = json.Marshal(result)

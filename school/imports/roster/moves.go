@@ -181,7 +181,7 @@ func (p *planner) planMoves(w *work, e *entry, role attendance.Role) error {
 		w.Class = strings.Join(classNames(slices.Concat(have, joined)), ", ")
 	}
 
-	if p.MovesFirstDay && role == attendance.Student && w.old.Active && len(w.own) > 0 && !changesClass {
+	if p.FirstDays != "" && role == attendance.Student && w.old.Active && len(w.own) > 0 && !changesClass {
 		return p.planFirstDay(w, all)
 	}
 	return nil

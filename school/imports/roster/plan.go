@@ -26,6 +26,8 @@ type work struct {
 	moves    []move
 	warnings []warning
 
+	keptFirstDay attendance.Day // a first day that MoveAllFirstDays would move; 0 for none
+
 	// named contains the groups that the row names, and own the classes among them that come from the class column.
 	named, own   []seat
 	keepsClasses bool  // the row repeats the stored classes, which named then omits
