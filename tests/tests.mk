@@ -17,7 +17,8 @@ FUZZTIME ?= 10s
 # This ends a test binary that hangs. tests/browser needs about half of it on a slow machine.
 TIMEOUT  ?= 30m
 # SQLite is C translated to Go: the race detector finds nothing in it and makes it three times as slow.
-RACEFLAGS := -race '-gcflags=modernc.org/...=-dwarf=false -race=false'
+# Its driver stays instrumented. Otherwise the linker may take its copy of sync.Map, which causes false reports.
+RACEFLAGS := -race $(foreach p,libc/... sqlite/lib,'-gcflags=modernc.org/$(p)=-dwarf=false -race=false')
 # make lint does what go vet does.
 TESTFLAGS = -timeout $(TIMEOUT) -run '$(RUN)' $(if $(SKIP),-skip '$(SKIP)') -vet=off $(if $(RACE),$(RACEFLAGS))
 # Go's test cache does not see RAPID_SEED, so only the default seed may use the cache.
