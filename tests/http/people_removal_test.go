@@ -95,7 +95,7 @@ func TestRemovedPupilBlocksNoNewPersonAndCanBeErased(t *testing.T) {
 	s.form(adminID, "/admin/people", "name=Zahra&role=student&class=1&nis=2601&card=0563537489&namesake=ask",
 		http.StatusSeeOther)
 	page := fmt.Sprint("/admin/people/", id)
-	s.wantWords(adminID, page, "Entered by mistake", "Erase personal data", "!Sign out everywhere")
+	s.wantWords(adminID, page, "Entered by mistake", "Erase personal data", "!Sign out everywhere", "!Record sick")
 	s.form(adminID, page+"/erase", "confirmed=on", http.StatusSeeOther)
 	s.wantWords(adminID, page, "!Undo this removal")
 	wantParts(t, s.page(adminID, "/api/v1/users?identifier=nis:2601"), `"name":"Zahra"`)
