@@ -142,7 +142,11 @@ func (s *twins) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 	got := s.previous.serve(httptest.NewRecorder(), r, body)
 	if isForm && len(got) > 0 {
-		s.compare(r, body, unordered(got), unordered(byPreviousRules(want)))
+		previous, current := unordered(got), unordered(byPreviousRules(want))
+		current = slices.DeleteFunc(current, func(event string) bool {
+			return isNewEffect(body, event) && !slices.Contains(previous, event)
+		})
+		s.compare(r, body, previous, current)
 	}
 	if !slices.Equal(got, want) || (len(got) > 0 && s.current.namesOwnMoment(body)) {
 		s.t.Logf("the states differ after %s %s", r.Method, r.URL.RequestURI())
@@ -188,6 +192,19 @@ func byPreviousRules(events []string) []string {
 		}
 	}
 	return events
+}
+
+var (
+	staffRole        = regexp.MustCompile(`(^|&)role=(teacher|admin)&.*was\.role=student`)
+	presentInALesson = regexp.MustCompile(`^fact\.created .*"code":"present".*"lesson_id":.*"kind":"observation"`)
+)
+
+// isNewEffect reports whether an event is one that the current binary may add to a form with an unchanged meaning. A
+// pupil who joins the staff leaves her class. A lesson repeats another teacher's present mark as its own; the lesson's
+// event, which lists the present pupils, is still compared.
+func isNewEffect(form []byte, event string) bool {
+	leavesClass := staffRole.Match(form) && strings.HasPrefix(event, "group.")
+	return leavesClass || presentInALesson.MatchString(event)
 }
 
 // storesLastDay reports whether an event stores the last day of an account, as a graduation or a departure does.
