@@ -23,18 +23,17 @@ func (r reader) readEarlierTotals(row *Row, person *store.Judged, isClosed bool)
 	if r.View != ReportCard || row.Role != attendance.Student || row.Erased {
 		return nil
 	}
-	stored, err := r.EarlierTotals(row.ID, r.Days)
+	included, omits, err := ReadEarlier(r.ReadTx, row.ID, r.Days)
 	if err != nil {
 		return err
 	}
+	if isClosed {
+		row.omitsEarlier = omits || len(included) > 0
+		return nil
+	}
 
-	for _, f := range stored {
-		x, _ := f.Content.(attendance.EarlierTotals)
-		if isClosed || x.Days().Within(r.Days) != x.Days() {
-			row.omitsEarlier = true
-			continue
-		}
-		row.Earlier = append(row.Earlier, x)
+	row.Earlier, row.omitsEarlier = included, omits
+	for _, x := range included {
 		// The row covers the period from its start if the totals begin with it, and no school day is missing after
 		// them.
 		if x.First == r.Days.Since && person.Facts.Lacking(r.Days, x).IsEmpty() {

@@ -28,15 +28,17 @@ type NotTaken []Session
 func (n *NotTaken) Add(since attendance.Day, days ...attendance.Letters) {
 	for i, letters := range days {
 		for index, code := range letters {
-			if code != attendance.Unknown {
-				continue
-			}
-
-			s := Session{since + attendance.Day(i), uint8(index + 1)}
-			if at, found := slices.BinarySearchFunc(*n, s, Session.compare); !found {
-				*n = slices.Insert(*n, at, s)
+			if code == attendance.Unknown {
+				n.insert(Session{since + attendance.Day(i), uint8(index + 1)})
 			}
 		}
+	}
+}
+
+func (n *NotTaken) insert(s Session) {
+	at, found := slices.BinarySearchFunc(*n, s, Session.compare)
+	if !found {
+		*n = slices.Insert(*n, at, s)
 	}
 }
 

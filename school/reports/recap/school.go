@@ -12,11 +12,10 @@ import (
 // School contains the attendance totals of the whole school, with one sheet (attendance report) for each class. It is
 // the summary that the principal signs.
 type School struct {
-	Classes  []Sheet
-	Totals   attendance.Totals
-	NotTaken NotTaken
-	Pupils   int // a pupil who has changed class counts once
-	Days     int // number of days so far on which at least one class had school
+	Classes []Sheet
+	Tally
+	Pupils int // a pupil who has changed class counts once
+	Days   int // number of days so far on which at least one class had school
 
 	IsExtract bool // the caller may not see all pupils, so Classes may be incomplete
 }
@@ -48,8 +47,7 @@ func SchoolOf(sheets []Sheet) (school School) {
 		school.Classes = append(school.Classes, s)
 		for _, row := range s.Rows {
 			pupils[row.ID] = true
-			school.Totals.Add(row.Days...)
-			school.NotTaken.Add(s.Days.Since, row.Days...)
+			school.Add(row.Tally)
 			for i, letters := range row.Days {
 				if IsSchoolDay(letters) && letters[0] != attendance.NotYet {
 					days[i] = true
@@ -66,9 +64,9 @@ func SchoolOf(sheets []Sheet) (school School) {
 func (school School) Table(l sheet.Language) sheet.Table {
 	// Lay out a sheet that has a class in each row instead of a person, and adapt its heading.
 	first := school.Classes[0]
-	sum := Sheet{Selection: Selection{Days: first.Days, View: Totals}, Totals: school.Totals, NotTaken: school.NotTaken}
+	sum := Sheet{Selection: Selection{Days: first.Days, View: Totals}, Tally: school.Tally}
 	for _, class := range school.Classes {
-		sum.Rows = append(sum.Rows, Row{Totals: class.Totals})
+		sum.Rows = append(sum.Rows, Row{Tally: class.Tally})
 	}
 
 	t := sum.Table(l)

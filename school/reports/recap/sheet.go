@@ -22,9 +22,8 @@ type Sheet struct {
 	Selection // GroupID is this sheet's group; Revision is the revision that equals the sheet, or 0 for a draft
 	Name      string
 	Rows      []Row // by name
-	Totals    attendance.Totals
-	NotTaken  NotTaken
-	Coverage  attendance.Coverage // the part of the period in which any row's attendance counts
+	Tally
+	Coverage attendance.Coverage // the part of the period in which any row's attendance counts
 
 	School    string
 	HasRoll   bool // roll calls are possible: the group is a class, and is not deleted
@@ -46,10 +45,9 @@ type Sheet struct {
 // Row is a person with the attendance codes of each day. The codes are zero on days outside the group.
 type Row struct {
 	attendance.User
-	First    attendance.Day // the person's first school day that the caller may see, or else the first such day
-	Days     []attendance.Letters
-	Totals   attendance.Totals
-	NotTaken NotTaken
+	First attendance.Day // the person's first school day that the caller may see, or else the first such day
+	Days  []attendance.Letters
+	Tally
 	Coverage attendance.Coverage    // zero in a row that is read from a revision
 	Gaps     attendance.DaySet      // uncounted days after Coverage.Since; never set in the view Days
 	Minutes  attendance.WorkMinutes // only for a sheet with HasMinutes
@@ -298,24 +296,13 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	return s, nil
 }
 
-// sum sets Totals and NotTaken in the sheet and in its rows.
+// sum sets the Tally of the sheet and of its rows.
 func (s *Sheet) sum() {
-	s.Totals, s.NotTaken = attendance.Totals{}, nil
+	s.Tally = Tally{}
 	for i := range s.Rows {
 		row := &s.Rows[i]
-		row.Totals, row.NotTaken = attendance.Totals{}, nil
-		for _, x := range row.Earlier {
-			row.Totals.AddMissed(x.Missed)
-			s.Totals.AddMissed(x.Missed)
-		}
-
-		days := row.uncoveredDays(s.Days.Since)
-		row.Totals.Add(days...)
-		s.Totals.Add(days...)
-		if row.Totals[attendance.Unknown] > 0 {
-			row.NotTaken.Add(s.Days.Since, days...)
-			s.NotTaken.Add(s.Days.Since, days...)
-		}
+		row.Tally = TallyOf(s.Days.Since, row.Days, row.Earlier)
+		s.Add(row.Tally)
 	}
 }
 
