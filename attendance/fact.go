@@ -322,6 +322,8 @@ func (b PutFact) IsNew() bool {
 	switch c := b.Content.(type) {
 	case Lesson:
 		return c.isNew()
+	case Note:
+		return c.hasLayout4()
 	case Outage:
 		return true
 	}

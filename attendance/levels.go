@@ -114,6 +114,8 @@ const (
 	// LessonReportLevel lets a lesson retract its [LeaveReport]. A note makes a report redundant only if it covers half
 	// of the lesson.
 	LessonReportLevel = 20
+	// GapLevel adds Note.Gaps.
+	GapLevel = 20
 	// ExpiredPhotoLevel keeps a change of a note from reviving its expired photo; see [Photo.IsExpired].
 	ExpiredPhotoLevel = 20
 	// EquipmentLevel records when a user first gets a card, a PIN or a password.

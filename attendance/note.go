@@ -132,6 +132,8 @@ type Note struct {
 	Continuous bool // From is on the first day and Until on the last; otherwise both apply on each day
 	Yields     bool // the note applies only to minutes that no other note covers, as for a class trip
 	Announced  bool // a confirmation of the guardian's request is to be sent to the guardians' phones
+
+	Gaps Gaps // the days within Dates that the note leaves out; none below GapLevel
 }
 
 // IsOneSpan reports whether the note is one continuous interval, instead of the same hours on each day. A SentHome note
@@ -239,7 +241,7 @@ func (Note) NamedGroups() []uint64 { return nil }
 
 // Covers reports whether the note is about a session of a day.
 func (n Note) Covers(day Day, session uint8) bool {
-	return n.Days().Has(day) && (n.Session == 0 || n.Session == session)
+	return n.Includes(day) && (n.Session == 0 || n.Session == session)
 }
 
 // excuses reports whether the note sets the attendance code of a person who is away.
@@ -261,7 +263,7 @@ func (n Note) check() error {
 	return cmp.Or(
 		n.CheckDates(), checkRange("session", n.Session, 0, MaxSessions), checkRange("code", n.Code, Late, OnDuty),
 		checkRange("state", n.State, Requested, Withdrawn), CheckText("text", n.Text, MaxText),
-		n.checkReason(), n.checkHours(),
+		n.checkReason(), n.checkHours(), n.checkGaps(),
 	)
 }
 
@@ -317,6 +319,13 @@ func (n Note) hasLayout3() bool { return n.Continuous || n.Yields || n.Announced
 
 func (n Note) canonLayout3(c codec) Content {
 	c.fields(&n.Continuous, &n.Yields, &n.Announced)
+	return n
+}
+
+func (n Note) hasLayout4() bool { return n.Gaps != "" }
+
+func (n Note) canonLayout4(c codec) Content {
+	c.fields((*string)(&n.Gaps))
 	return n
 }
 

@@ -167,6 +167,11 @@ func (w *writer) end(m attendance.Minute) {
 
 func (w *writer) note(n attendance.Note) {
 	w.dates(n.Dates)
+	if n.Gaps != "" {
+		objects(w, "gaps", attendance.DaySet{n.Days()}.Minus(n.Runs()), func(gap attendance.DayRange) {
+			w.dates(attendance.Dates{First: gap.Since, Last: gap.Until - 1})
+		})
+	}
 	w.uint("session", uint64(n.Session))
 	w.string("code", n.Code.String())
 	w.string("state", n.State.String())

@@ -6143,6 +6143,17 @@ components:
         reason: {$ref: '#/components/schemas/NoteReason'}
         continuous: {$ref: '#/components/schemas/NoteContinuous'}
         yields: {$ref: '#/components/schemas/NoteYields'}
+        gaps:
+          type: array
+          description: >-
+            Days between first and last to which the note does not apply, because its sender did not tick them on the
+            leave sheet. Other notes omit the field. A request cannot change it.
+          items:
+            type: object
+            required: [first, last]
+            properties:
+              first: {$ref: '#/components/schemas/Date', description: 'First day.'}
+              last: {$ref: '#/components/schemas/Date', description: 'Last day.'}
         batch_id: {type: integer, description: Batch that contains the note; omitted for an individual note.}
         by_guardian:
           type: boolean

@@ -2,7 +2,8 @@ package compat_test
 
 import "github.com/hadir-school/hadir/attendance"
 
-// spans covers a note of one day that grows into one span and keeps its rank, and a batch that yields.
+// spans covers a note of one day that grows into one span and keeps its rank, a batch that yields, and a note
+// with a gap.
 func (w *writer) spans() {
 	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Fajar", Role: attendance.Student, Active: new(true)}).ID
 	today := attendance.UTCDay(w.now)
@@ -18,4 +19,8 @@ func (w *writer) spans() {
 
 	trip := attendance.Note{Dates: note.Dates, Code: attendance.OnDuty, State: attendance.Approved, Yields: true}
 	w.mustDo(admin, "yields", attendance.PutBatch{Note: trip, Users: []uint64{pupil}})
+
+	letter := attendance.Note{UserID: pupil, Code: attendance.Sick, State: attendance.Approved}
+	letter.Dates, letter.Gaps = attendance.DatesOf(today+4, today+6)
+	w.mustDo(admin, "gaps", attendance.PutFact{Content: letter})
 }
