@@ -42,6 +42,7 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/register/untaken"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/domain"
@@ -117,6 +118,8 @@ type Config struct {
 	Exported func(seq uint64) []string
 	// Cache shares files of records between nodes. Optional.
 	Cache rest.Cache
+	// Spool holds the temporary files of large workbooks. Optional: without it, workbooks are built in memory.
+	Spool *sheet.Spool
 	// Demo and Accounts enable the routes of a demo. Optional.
 	Demo     admin.Demo
 	Accounts []admin.Account
@@ -168,6 +171,7 @@ func (c *Config) complete() error {
 	c.Hashers = cmp.Or(c.Hashers, runtime.GOMAXPROCS(0))
 	c.PasswordCost = cmp.Or(c.PasswordCost, password.DefaultCost)
 	c.SelfCheck = cmp.Or(c.SelfCheck, selfcheck.NewClient())
+	c.Spool = cmp.Or(c.Spool, new(sheet.Spool))
 	if c.BeginWork == nil {
 		c.BeginWork = func() func() { return func() {} }
 	}
@@ -264,7 +268,7 @@ func New(c Config) (*API, error) {
 		Live: a.live, Journal: c.Journal,
 		Metrics: c.Metrics, Jobs: c.Jobs, Runner: a, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
 		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language, Machines: uploads,
-		ItemKeys: c.ItemKeys, Notices: a.notices, Rolls: rolls, Past: pastCodes, Photos: photoUploads,
+		ItemKeys: c.ItemKeys, Notices: a.notices, Rolls: rolls, Past: pastCodes, Photos: photoUploads, Spool: c.Spool,
 		LinkAddress: func(r *auth.Request, way home.Settings, link attendance.Link) string {
 			return pages.LinkAddress(r, c.Address.Served(), way, link)
 		},
@@ -275,7 +279,7 @@ func New(c Config) (*API, error) {
 		Live: a.live, Journal: journal.NewReader(c.Journal, c.Node),
 		Accounts: c.Accounts, Importer: importer, Machines: uploads,
 		Servers: servers.NewTokens(node, c.Node), Finder: c.Node,
-		Backups: c.Backups, Jobs: c.Jobs, Photos: photoUploads,
+		Backups: c.Backups, Jobs: c.Jobs, Photos: photoUploads, Spool: c.Spool,
 		Devices: a.devices, Certificates: activity.OpenCertificates(c.Node, c.Log, c.CertificatesFile),
 		Health: &health.Checker{
 			Cluster: node, Queue: c.Queue, Backups: c.Backups, Address: c.Address, Devices: a.devices,

@@ -64,7 +64,7 @@ func (a *API) dispatch(
 	case register.JobKind:
 		return register.RunReport(ctx, owner, t, progress)
 	case recap.JobKind:
-		return recap.RunReport(ctx, owner, t, pages.Language, progress)
+		return recap.RunReport(ctx, owner, t, a.Spool, pages.Language, progress)
 	case roster.JobKind:
 		return a.importer.Run(ctx, owner, id, t, progress)
 	case bulk.JobKind:

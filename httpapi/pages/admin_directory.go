@@ -1,13 +1,11 @@
 package pages
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/imports/roster"
 	"github.com/hadir-school/hadir/school/input"
@@ -67,11 +65,7 @@ func downloadPeople(r *request) (attachment, error) {
 	}
 
 	lang := langOf(r.Request)
-	file, err := sheet.Encode(sheet.XLSX, list.Table(lang))
-	if err != nil {
-		return attachment{}, err
-	}
-	return attachment{list.Filename(lang, sheet.XLSX), web.MediaXLSX, int64(len(file)), bytes.NewReader(file)}, nil
+	return r.workbook(list.Filename(lang, sheet.XLSX), list.Table(lang))
 }
 
 // readPeople reads a page of the list of people.

@@ -28,6 +28,7 @@ import (
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/register/untaken"
 	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/school/resend"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/admin"
@@ -52,6 +53,7 @@ type Config struct {
 	Machines *machines.Machines
 	Notices  *notices.Sender
 	Photos   *photos.Uploads
+	Spool    *sheet.Spool
 	Devices  *activity.Devices
 	Rolls    *register.Rolls
 	Past     *past.Index

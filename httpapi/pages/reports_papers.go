@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
@@ -9,7 +8,6 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
-	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/reports/absence"
 	"github.com/hadir-school/hadir/school/reports/recap"
@@ -97,11 +95,7 @@ func (source sheetSource) open(r *request) (attachment, error) {
 		t = s.table(lang)
 	}
 	t.Warning = recap.Warning(missing.On(s.days), lang)
-	file, err := sheet.Encode(sheet.XLSX, t)
-	if err != nil {
-		return attachment{}, err
-	}
-	return attachment{s.filename + ".xlsx", web.MediaXLSX, int64(len(file)), bytes.NewReader(file)}, nil
+	return r.workbook(s.filename+".xlsx", t)
 }
 
 // readDateParam returns the day in the parameter date, which defaults to today. It also validates the whole query.

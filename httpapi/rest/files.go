@@ -82,8 +82,10 @@ func setFreshness(r *auth.Request, fresh cluster.Freshness) {
 }
 
 // sendTables sends the tables of a report as a file.
-func sendTables(r *auth.Request, name string, form sheet.Form, fresh cluster.Freshness, tables ...sheet.Table) error {
-	file, err := sheet.Encode(form, tables...)
+func (a *API) sendTables(
+	r *auth.Request, name string, form sheet.Form, fresh cluster.Freshness, tables ...sheet.Table,
+) error {
+	file, err := a.Spool.Encode(r.Context(), form, tables...)
 	if err != nil {
 		return fmt.Errorf("cannot write %s: %w", name, err)
 	}
@@ -96,65 +98,72 @@ func sendTables(r *auth.Request, name string, form sheet.Form, fresh cluster.Fre
 
 // sendRecords streams all records of a list. It holds one page in memory and reads each in its own transaction, so a
 // slow client blocks nothing. It disconnects a client that stops reading. It also disconnects the client if a later
-// page cannot be read, because an incomplete file must not look complete.
+// page cannot be read or written, because an incomplete file must not look complete.
 func (a *API) sendRecords(r *auth.Request, l register.List, form sheet.Form, how cluster.Read) error {
-	var whole cachedFile
-	var b bytes.Buffer
+	body := &download{request: r}
+	out := a.Spool.NewWriter(r.Context(), body, form)
+	defer out.Discard()
 	missing := r.Incomplete().On(l.Days()) // Reasons why check-ins may be missing on these days.
-	out := register.NewFile(&b, form, missing)
-	for first := true; ; first = false {
-		// Encode the next page into b.
-		var next store.Cursor
-		var key resultKey // under which the whole file may be cached
-		fresh, err := r.Read(how, func(s *access.Scope) (err error) {
-			all := l // The cache key describes the whole list, so it omits the cursor.
-			all.Before = store.Cursor{}
-			key = keyOf(s, all, form, missing)
-			next, _, err = out.WritePage(s, l)
-			return err
-		})
-		if err != nil {
-			if first {
-				return err
-			}
-			a.Log.Warn("download of records failed", "request", r.ID, "error", err)
-			panic(http.ErrAbortHandler)
-		}
+	file := register.NewFile(out, form, missing)
 
-		// The first page sets the headers. If more pages follow, the cache may have the whole file.
-		if first {
-			if err := r.Attach(l.Filename(form)); err != nil {
-				return err
-			}
-			r.Header().Set("Content-Type", fileTypes[form.Extension()])
-			setFreshness(r, fresh)
-			if !next.IsZero() { // otherwise this part is the whole file
-				if file, hit := a.results.get(r.Context(), key); hit {
-					sendFile(r, file)
-					return nil
-				}
-			}
-			whole.key = key
-			r.Writer().WriteHeader(http.StatusOK)
-			if r.HTTP.Method == http.MethodHead {
-				return nil
-			}
-		}
+	var next store.Cursor
+	var key resultKey // under which the whole file may be cached
+	readPage := func(s *access.Scope) (err error) {
+		all := l // The cache key describes the whole list, so it omits the cursor.
+		all.Before = store.Cursor{}
+		key = keyOf(s, all, form, missing)
+		next, _, err = file.ReadPage(s, l)
+		return err
+	}
 
-		// Send the page, and collect it for the cache.
-		writePart(r, b.Bytes())
-		whole.add(key, b.Bytes())
-		b.Reset()
-		if next.IsZero() {
-			if !first && !whole.dropped { // a file of one part is never looked up
-				a.results.put(whole.key, slices.Concat(whole.parts...))
-			}
+	// The first page sets the headers. If more pages follow, the cache may have the whole file.
+	fresh, err := r.Read(how, readPage)
+	if err != nil {
+		return err
+	}
+	if err := r.Attach(l.Filename(form)); err != nil {
+		return err
+	}
+	r.Header().Set("Content-Type", fileTypes[form.Extension()])
+	setFreshness(r, fresh)
+	body.isCached = !next.IsZero()
+	if body.isCached {
+		if cached, hit := a.results.get(r.Context(), key); hit {
+			sendFile(r, cached)
 			return nil
 		}
-		_ = http.NewResponseController(r.Writer()).Flush()
-		// The next page must come from a state that is at least as new.
-		l.Before, how = next, cluster.Read{MinIndex: fresh.Index}
 	}
+	r.Writer().WriteHeader(http.StatusOK)
+	if r.HTTP.Method == http.MethodHead {
+		return nil
+	}
+
+	firstKey := key
+	a.abortOn(r, file.WritePage())
+	for !next.IsZero() {
+		// The next page must come from a state that is at least as new.
+		l.Before = next
+		fresh, err = r.Read(cluster.Read{MinIndex: fresh.Index}, readPage)
+		a.abortOn(r, err)
+		body.isCached = body.isCached && key == firstKey
+		a.abortOn(r, file.WritePage())
+	}
+	a.abortOn(r, out.Close())
+	if body.isCached {
+		a.results.put(key, slices.Concat(body.parts...))
+	}
+	return nil
+}
+
+// abortOn disconnects the client of a download that has begun, unless err is nil.
+func (a *API) abortOn(r *auth.Request, err error) {
+	if err == nil {
+		return
+	}
+	if r.Context().Err() == nil { // Otherwise the client has left.
+		a.Log.Warn("download of records failed", "request", r.ID, "error", err)
+	}
+	panic(http.ErrAbortHandler)
 }
 
 // writePart writes a part of a file, for which the client has ResponseTimeout.
@@ -178,21 +187,24 @@ func sendFile(r *auth.Request, file []byte) {
 	}
 }
 
-// cachedFile collects a file for the cache. It is dropped if it becomes too large, or if its
-// parts are from different states.
-type cachedFile struct {
-	key     resultKey
-	parts   [][]byte
-	size    int
-	dropped bool
+// download sends the parts of a file as they are written, and collects them for the cache.
+type download struct {
+	request *auth.Request
+
+	isCached bool // false if the file has only one page, is too large, or has pages from different states
+	parts    [][]byte
+	size     int
 }
 
-// add appends a part that was read under a key.
-func (f *cachedFile) add(key resultKey, part []byte) {
-	if f.dropped || key != f.key || f.size+len(part) > maxResult {
-		f.dropped, f.parts = true, nil
-		return
+func (d *download) Write(part []byte) (int, error) {
+	writePart(d.request, part)
+	_ = http.NewResponseController(d.request.Writer()).Flush() // After a failure, the next write fails.
+
+	d.size += len(part)
+	if d.isCached && d.size <= maxResult {
+		d.parts = append(d.parts, bytes.Clone(part))
+	} else {
+		d.isCached, d.parts = false, nil
 	}
-	f.parts = append(f.parts, bytes.Clone(part))
-	f.size += len(part)
+	return len(part), nil
 }

@@ -137,7 +137,7 @@ func (a *API) sendJournal(r *auth.Request, q *input.Query, form sheet.Form) erro
 	if err != nil {
 		return err
 	}
-	return sendTables(r, j.Filename(form), form, fresh, j.Table(form, missing.On(j.Days), a.Language(lang)))
+	return a.sendTables(r, j.Filename(form), form, fresh, j.Table(form, missing.On(j.Days), a.Language(lang)))
 }
 
 func getLesson(r *auth.Request) error {

@@ -186,7 +186,7 @@ func (a *API) getUsersExport(r *auth.Request) error {
 		return err
 	}
 	lang := a.Language(tag)
-	return sendTables(r, list.Filename(lang, form), form, fresh, list.Table(lang))
+	return a.sendTables(r, list.Filename(lang, form), form, fresh, list.Table(lang))
 }
 
 // removalJSON identifies the event of a removal, by which it can be undone.

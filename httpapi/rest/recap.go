@@ -206,7 +206,7 @@ func (a *API) getRecap(r *auth.Request) error {
 	}
 	if spec.Format != "" {
 		tables := spec.Tables(sheets, missing.On(spec.Days), a.Language(spec.Lang))
-		return sendTables(r, spec.Filename(spec.Form()), spec.Form(), fresh, tables...)
+		return a.sendTables(r, spec.Filename(spec.Form()), spec.Form(), fresh, tables...)
 	}
 	out := recapJSON{make([]sheetJSON, len(sheets)), web.FreshnessOf(fresh), missing.On(spec.Days)}
 	for i, s := range sheets {

@@ -53,6 +53,7 @@ type Config struct {
 	Jobs     admin.Jobs
 	Runner   jobs.Runner                      // rewrites a job's file after personal data was erased
 	Language func(name string) sheet.Language // returns the texts for downloaded files
+	Spool    *sheet.Spool                     // writes downloaded files
 	Cache    Cache                            // nil if nodes share no results
 	Accounts []admin.Account                  // the public accounts of a demo; otherwise empty
 

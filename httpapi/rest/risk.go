@@ -116,7 +116,7 @@ func (a *API) getAtRisk(r *auth.Request) error {
 	}
 
 	if isFile {
-		return sendTables(r, l.Filename(form), form, l.Fresh, l.Table(a.Language(lang)))
+		return a.sendTables(r, l.Filename(form), form, l.Fresh, l.Table(a.Language(lang)))
 	}
 	page, next := l.Page(offset, limit)
 	items := make([]riskPupilJSON, len(page))

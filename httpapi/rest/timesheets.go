@@ -190,7 +190,7 @@ func (a *API) getTimesheets(r *auth.Request) error {
 	}
 	if isFile {
 		table := report.FileTable(form, missing.On(report.Days), a.Language(lang))
-		return sendTables(r, report.Filename(form), form, fresh, table)
+		return a.sendTables(r, report.Filename(form), form, fresh, table)
 	}
 	out := timesheetsJSON{
 		Month: report.MonthName(), From: report.Days.Since.String(), To: (report.Days.Until - 1).String(),

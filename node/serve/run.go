@@ -309,6 +309,9 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 	if config.Address, err = n.newAddress(); err != nil {
 		return err
 	}
+	if config.Spool, err = n.newSpool(); err != nil {
+		return err
+	}
 	if n.cache != nil {
 		config.Cache = n.cache
 	}

@@ -3,7 +3,6 @@ package register
 import (
 	"errors"
 	"fmt"
-	"io"
 	"strconv"
 	"strings"
 
@@ -21,7 +20,7 @@ import (
 const maxPartRows = 2_000
 
 // File exports attendance records, the accepted check-ins and check-outs, as CSV or as an Excel workbook. Each row is
-// one record with the name of its person. A file may be large, so it is written in parts, one per call of WritePage.
+// one record with the name of its person. A file may be large, so it is read and written one page at a time.
 type File struct {
 	out    sheet.Writer
 	people map[uint64]*namedPerson // the users that have been read so far, by id
@@ -68,18 +67,17 @@ type fileRow struct {
 	local attendance.Millis // the record's time, shifted into the school's time zone
 }
 
-// NewFile returns an empty file. missing contains the reasons why check-ins may be missing from the data. If there is
-// such a reason, the file gets the extra column "warning", which names it.
-func NewFile(to io.Writer, form sheet.Form, missing incomplete.Reasons) *File {
-	f := &File{out: sheet.NewWriter(to, form), people: make(map[uint64]*namedPerson), isWorkbook: form == sheet.XLSX}
+// NewFile returns an empty file that writes to out, which the caller closes. missing contains the reasons why check-ins
+// may be missing from the data. If there is such a reason, the file gets the extra column "warning", which names it.
+func NewFile(out sheet.Writer, form sheet.Form, missing incomplete.Reasons) *File {
+	f := &File{out: out, people: make(map[uint64]*namedPerson), isWorkbook: form == sheet.XLSX}
 	f.page = make([]attendance.Record, store.MaxPage)
 	f.part = f.table(missing)
 	return f
 }
 
-// WritePage writes a page of a list, and returns where the next page starts and the number of records written.
-// After the last page it ends the file.
-func (f *File) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, err error) {
+// ReadPage reads a page of a list, and returns where the next page starts and the number of records read.
+func (f *File) ReadPage(s *access.Scope, l List) (next store.Cursor, rows int, err error) {
 	l.Limit, l.Buffer = maxPartRows, f.page
 	page, next, err := l.Page(s)
 	if err != nil {
@@ -99,15 +97,13 @@ func (f *File) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, 
 		}
 		f.rows = append(f.rows, fileRow{r, p, r.At + zone.Offset(r.At)})
 	}
+	return next, len(page), nil
+}
 
+// WritePage writes the page that was read last. It needs no transaction.
+func (f *File) WritePage() error {
 	f.part.Len = len(f.rows)
-	if err := f.out.Write(f.part); err != nil {
-		return next, 0, err
-	}
-	if next.IsZero() {
-		err = f.out.Close()
-	}
-	return next, len(page), err
+	return f.out.Write(f.part)
 }
 
 // readPerson returns what the file of some days shows about a user.
@@ -158,6 +154,7 @@ func (f *File) table(missing incomplete.Reasons) (t sheet.Table) {
 	add("id", 8, func(r *fileRow) sheet.Cell { return sheet.Number(float64(r.ID)) })
 	add("user_id", 0, func(r *fileRow) sheet.Cell { return sheet.Number(float64(r.UserID)) })
 	add("name", 30, func(r *fileRow) sheet.Cell { return sheet.Text(r.name) })
+	t.Columns[len(t.Columns)-1].Class = "name" // Each printed page repeats the columns up to this one.
 	add("email", 28, func(r *fileRow) sheet.Cell { return sheet.Text(r.email) })
 	add("type", 0, func(r *fileRow) sheet.Cell { return word(r.Kind) })
 	add("date", 10, func(r *fileRow) sheet.Cell { return f.dates.of(attendance.UTCDay(r.local), date) })

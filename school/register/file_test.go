@@ -2,6 +2,7 @@ package register_test
 
 import (
 	"bytes"
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -33,8 +34,10 @@ func TestOnlyTheWorkbookEndsWithTheClassOfThatDayAndTheNIS(t *testing.T) {
 	write := func(form sheet.Form) *bytes.Buffer {
 		b, err := schooltest.Read(s, admin, func(scope *access.Scope) (*bytes.Buffer, error) {
 			var b bytes.Buffer
-			_, _, err := register.NewFile(&b, form, incomplete.NodeAway).WritePage(scope, register.NewList())
-			return &b, err
+			out := new(sheet.Spool).NewWriter(t.Context(), &b, form)
+			file := register.NewFile(out, form, incomplete.NodeAway)
+			_, _, err := file.ReadPage(scope, register.NewList())
+			return &b, errors.Join(err, file.WritePage(), out.Close())
 		})
 		s.Must(err)
 		return b

@@ -104,14 +104,18 @@ func RunReport(
 	var b bytes.Buffer
 	missing := owner.Incomplete().On(r.list().Days())
 	_, err = owner.Read(ctx, cluster.Read{MinIndex: r.MinIndex}, func(s *access.Scope) error {
-		file := NewFile(&b, sheet.CSV, missing)
+		csv := sheet.NewCSVWriter(&b)
+		file := NewFile(csv, sheet.CSV, missing)
 		l := r.list()
 		for rows := 0; ; {
 			if err := ctx.Err(); err != nil {
 				return err
 			}
-			next, n, err := file.WritePage(s, l)
+			next, n, err := file.ReadPage(s, l)
 			if err != nil {
+				return err
+			}
+			if err := file.WritePage(); err != nil {
 				return err
 			}
 			rows += n
@@ -125,7 +129,7 @@ func RunReport(
 			l.Before = next
 		}
 		out.Seq = s.Meta().Seq
-		return nil
+		return csv.Close()
 	})
 	out.Body = b.Bytes()
 	return out, err

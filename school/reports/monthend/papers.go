@@ -94,9 +94,9 @@ func (c Contents) ReadPapers(ctx context.Context, s *access.Scope, part recap.Co
 // IsEmpty reports whether there is nothing to print.
 func (p Papers) IsEmpty() bool { return len(p.Summary.Classes)+len(p.Classes)+len(p.Timesheets) == 0 }
 
-// Workbook returns an Excel file with one worksheet for each document. If missing is not 0, each worksheet warns that
+// Tables returns the worksheets of an Excel file, one for each document. If missing is not 0, each worksheet warns that
 // check-ins may be missing.
-func (p Papers) Workbook(missing incomplete.Reasons, l sheet.Language) ([]byte, error) {
+func (p Papers) Tables(missing incomplete.Reasons, l sheet.Language) []sheet.Table {
 	var tables []sheet.Table
 	if len(p.Summary.Classes) > 0 {
 		tables = append(tables, p.Summary.Table(l))
@@ -113,5 +113,5 @@ func (p Papers) Workbook(missing incomplete.Reasons, l sheet.Language) ([]byte, 
 	for i := range tables {
 		tables[i].Warning = recap.Warning(missing, l)
 	}
-	return sheet.Encode(sheet.XLSX, tables...)
+	return tables
 }

@@ -37,8 +37,8 @@ func (r Report) Start(ctx context.Context, all admin.Jobs, c *access.Caller) (jo
 // RunReport runs a job: it reads all sheets in one transaction, and returns the file. language returns the translations
 // for Report.Lang. progress receives the number of people evaluated so far, and 0 for the unknown total.
 func RunReport(
-	ctx context.Context, owner *access.Caller, t jobs.Task, language func(tag string) sheet.Language,
-	progress func(done, of int),
+	ctx context.Context, owner *access.Caller, t jobs.Task, spool *sheet.Spool,
+	language func(tag string) sheet.Language, progress func(done, of int),
 ) (out jobs.Result, err error) {
 	var r Report
 	if err := json.Unmarshal(t.Spec, &r); err != nil {
@@ -58,7 +58,7 @@ func RunReport(
 	})
 	switch {
 	case err == nil:
-		out.Body, err = sheet.Encode(r.Form(), r.Tables(sheets, missing, language(r.Lang))...)
+		out.Body, err = spool.Encode(ctx, r.Form(), r.Tables(sheets, missing, language(r.Lang))...)
 	// The group or the stored copy of the month does not exist, so a retry cannot help.
 	case problem.Of(err).Code == problem.CodeNotFound:
 		err = fmt.Errorf("%w: %w", jobs.ErrPermanent, err)

@@ -27,12 +27,12 @@ type csvWriter struct {
 	spreadsheet bool // the form is SpreadsheetCSV
 	separator   byte
 	hasHead     bool   // the row of titles is written
-	line        []byte // the buffer for one row; it begins with any byte order mark
+	pending     []byte // the rows that are not written yet; the first begins with any byte order mark
 }
 
 func newCSV(to io.Writer, f Form) *csvWriter {
 	if f == SpreadsheetCSV {
-		return &csvWriter{to: to, spreadsheet: true, separator: ';', line: []byte(byteOrderMark)}
+		return &csvWriter{to: to, spreadsheet: true, separator: ';', pending: []byte(byteOrderMark)}
 	}
 	return &csvWriter{to: to, separator: ','}
 }
@@ -49,27 +49,36 @@ func (w *csvWriter) Write(t Table) error {
 			return err
 		}
 	}
-	return nil
+	return w.flush()
 }
 
 // writeRow quotes a field with any usual separator, which encoding/csv does not: LibreOffice splits at all of them.
 func (w *csvWriter) writeRow(row []Cell) error {
 	for i := range row {
 		if i > 0 {
-			w.line = append(w.line, w.separator)
+			w.pending = append(w.pending, w.separator)
 		}
 		field := w.field(&row[i])
 		if needsQuotes.occursIn(field) || strings.HasPrefix(field, " ") {
 			field = quote(field)
 		}
-		w.line = append(w.line, field...)
+		w.pending = append(w.pending, field...)
 	}
-	_, err := w.to.Write(append(w.line, "\r\n"...))
-	w.line = w.line[:0]
+	w.pending = append(w.pending, "\r\n"...)
+	if len(w.pending) < writeBytes {
+		return nil
+	}
+	return w.flush()
+}
+
+func (w *csvWriter) flush() error {
+	_, err := w.to.Write(w.pending)
+	w.pending = w.pending[:0]
 	return err
 }
 
 func (*csvWriter) Close() error { return nil }
+func (*csvWriter) Discard()     {}
 
 // field returns the text of a cell in the file, before any quoting.
 func (w *csvWriter) field(c *Cell) string {

@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"bytes"
+	"context"
 	"io"
 )
 
@@ -38,27 +39,42 @@ func (f Form) Extension() string {
 	return "csv"
 }
 
+// writeBytes is the amount of data that a Writer collects for one write.
+const writeBytes = 64 << 10
+
 // Writer writes one or more tables as a file. After an error the file is incomplete.
 type Writer interface {
 	// Write adds a table. Its rows continue those of the table before, so it must have the same columns. A workbook
 	// also gets its totals, heading, notes and signatures, and starts a worksheet for each table with the layout Paper.
+	// A large workbook may wait for its turn, so do not call Write in a transaction.
 	Write(t Table) error
 	// Close ends the file. It leaves the underlying writer open.
 	Close() error
+	// Discard deletes the temporary files, and ends the turn of a large workbook. It does nothing after Close, so the
+	// caller can defer it.
+	Discard()
 }
 
-// NewWriter returns a Writer of a form.
-func NewWriter(to io.Writer, f Form) Writer {
+// NewWriter returns a Writer of a form. A workbook fails when ctx ends.
+//
+// The rows of a workbook reach to only in Close. Until then, a large workbook writes a few bytes at intervals, so that
+// the timeouts of proxies and clients do not expire.
+func (s *Spool) NewWriter(ctx context.Context, to io.Writer, f Form) Writer {
+	return s.newWriter(ctx, to, f, s.streams)
+}
+
+func (s *Spool) newWriter(ctx context.Context, to io.Writer, f Form, turns chan struct{}) Writer {
 	if f == XLSX {
-		return newWorkbook(to, maxSheetRows)
+		return newWorkbook(ctx, to, s, turns)
 	}
 	return newCSV(to, f)
 }
 
 // Encode returns one or more tables as a file.
-func Encode(f Form, tables ...Table) ([]byte, error) {
+func (s *Spool) Encode(ctx context.Context, f Form, tables ...Table) ([]byte, error) {
 	var b bytes.Buffer
-	w := NewWriter(&b, f)
+	w := s.newWriter(ctx, &b, f, s.files)
+	defer w.Discard()
 	for _, t := range tables {
 		if err := w.Write(t); err != nil {
 			return nil, err
@@ -69,3 +85,12 @@ func Encode(f Form, tables ...Table) ([]byte, error) {
 	}
 	return b.Bytes(), nil
 }
+
+// Encode returns a file whose size does not depend on the school, such as an empty form. For a report, use
+// [Spool.Encode].
+func Encode(f Form, tables ...Table) ([]byte, error) {
+	return new(Spool).Encode(context.Background(), f, tables...)
+}
+
+// NewCSVWriter returns a Writer of the form CSV.
+func NewCSVWriter(to io.Writer) Writer { return newCSV(to, CSV) }

@@ -2,6 +2,8 @@ package sheet
 
 import (
 	"fmt"
+	"math"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -13,7 +15,7 @@ type Layout uint8
 // The layouts.
 const (
 	// List is for sorting and summing up. The titles are the first row, which stays in view, and no column is narrower
-	// than its title. The heading stands below the table.
+	// than its title. The heading stands below the table, and in the header of each printed page.
 	List Layout = iota
 	// Paper resembles the printed form: the heading on top, ruled cells, and the width of an A4 page in landscape.
 	Paper
@@ -25,11 +27,12 @@ const (
 type line struct {
 	cells []Cell
 	style func(column int, c *Cell) style
+	spans bool // the line has one text, which may use the width of the page
 }
 
 // textLine returns a line with one text.
 func textLine(text string, s style) line {
-	return line{[]Cell{Text(text)}, always(s)}
+	return line{cells: []Cell{Text(text)}, style: always(s), spans: true}
 }
 
 // always returns a style function that uses s for every cell.
@@ -39,23 +42,40 @@ func always(s style) func(int, *Cell) style {
 
 var ruledHead = style{bold: true, ruled: true, centred: true}
 
-// width returns the width of a column on the worksheet.
-func (t Table) width(c Column) float64 {
+// widths returns the widths of the columns on the worksheet.
+func (t Table) widths() []float64 {
 	const margin = 2
-	if t.Layout == List || c.Width == 0 {
-		return max(c.Width, float64(len(c.Title))) + margin
+	widths := make([]float64, len(t.Columns))
+	for i, c := range t.Columns {
+		widths[i] = c.Width
+		if c.Width == 0 {
+			widths[i] = c.contentWidth(t.Len)
+		}
+		if t.Layout == List || c.Width == 0 {
+			widths[i] = min(max(widths[i], float64(len(c.Title)))+margin, maxColumnWidth)
+		}
 	}
-	return c.Width
+	return widths
 }
 
-// linesAbove returns the lines that start a worksheet. The last one has the titles.
+// contentWidth returns the width of the longest text in the first rows of a column. The width is bounded, so that a
+// long text wraps.
+func (c Column) contentWidth(rows int) (width float64) {
+	const maxRows, maxWidth = 100, 20
+	for row := range min(rows, maxRows) {
+		width = max(width, textWidth(c.Cell(row).Text))
+	}
+	return min(math.Ceil(width), maxWidth)
+}
+
+// linesAbove returns the lines that start a worksheet, and each of its printed pages. The last one has the titles.
 func (t Table) linesAbove() []line {
 	bold := style{bold: true}
 	switch t.Layout {
 	case List:
-		return []line{{t.head(), always(bold)}}
+		return []line{{cells: t.head(), style: always(bold)}}
 	case Blank:
-		return []line{{t.head(), always(style{format: textFormat, bold: true})}}
+		return []line{{cells: t.head(), style: always(style{format: textFormat, bold: true})}}
 	}
 
 	status := textLine(t.Status, style{})
@@ -63,7 +83,8 @@ func (t Table) linesAbove() []line {
 		status = textLine(joined(t.Status, t.Coverage, t.Warning), bold)
 	}
 	title := t.Title + dot + t.Name + dot + t.Period
-	return []line{textLine(title, bold), textLine(t.School, style{}), status, {t.head(), always(ruledHead)}}
+	head := line{cells: t.head(), style: always(ruledHead)}
+	return []line{textLine(title, bold), textLine(t.School, style{}), status, head}
 }
 
 // styleOf returns the style of a cell in the rows.
@@ -99,7 +120,7 @@ func (t Table) footStyleOf(column int, c *Cell) style {
 func (t Table) linesBelow() (lines []line) {
 	foot := t.Foot()
 	if slices.ContainsFunc(foot, func(c Cell) bool { return !c.isEmpty() }) {
-		lines = append(lines, line{foot, t.footStyleOf})
+		lines = append(lines, line{cells: foot, style: t.footStyleOf})
 	}
 
 	texts, textStyle := t.Notes, style{}
@@ -133,26 +154,37 @@ func withoutEmpty(texts []string) []string {
 // reservedNames are the name of Excel's own worksheet of tracked changes, and its Indonesian translation.
 var reservedNames = []string{"History", "Riwayat"}
 
+// escapeLike matches the start of a text such as _x0041_, which Excel decodes as the character A.
+var escapeLike = regexp.MustCompile(`_x[[:xdigit:]]{4}`)
+
 // worksheetName returns a name that Excel permits, and that differs from the names before it. Forbidden characters
 // become hyphens. A name that is empty, too long or taken is shortened and gets the table's id, as in "7A#12".
 func (t Table) worksheetName(before []string) string {
-	if t.Layout != Paper {
-		return fmt.Sprint("Sheet", len(before)+1)
+	const maxBytes, maxStart = 31, 20 // Excel's limit, and the part of a name that stays before the id
+	name := fmt.Sprint("Sheet", len(before)+1)
+	if t.Layout == Paper {
+		name = permittedName(t.Name)
+	}
+	isTaken := func(name string) bool {
+		isSame := func(other string) bool { return strings.EqualFold(other, name) }
+		return slices.ContainsFunc(before, isSame) || slices.ContainsFunc(reservedNames, isSame)
 	}
 
-	const maxBytes, maxStart = 31, 20 // Excel's limit, and the part of a name that stays before the id
-	name := strings.Map(func(r rune) rune {
+	start := strings.ToValidUTF8(name[:min(len(name), maxStart)], "")
+	for id := t.ID; name == "" || len(name) > maxBytes || isTaken(name); id++ {
+		suffix := fmt.Sprint("#", id)
+		name = strings.ToValidUTF8(start[:min(len(start), maxBytes-len(suffix))], "") + suffix
+	}
+	return name
+}
+
+// permittedName replaces the characters that Excel forbids or decodes in the name of a worksheet.
+func permittedName(name string) string {
+	name = strings.Map(func(r rune) rune {
 		if strings.ContainsRune(`:\/?*[]'#`, r) || unicode.IsControl(r) {
 			return '-'
 		}
 		return r
-	}, t.Name)
-	// Excel would decode a text such as _x0041_ as a character, so its first underscore is replaced, too.
-	name = strings.TrimSpace(escapeLike.ReplaceAllStringFunc(name, func(code string) string { return "-" + code[1:] }))
-	isSame := func(other string) bool { return strings.EqualFold(other, name) }
-	isTaken := slices.ContainsFunc(before, isSame) || slices.ContainsFunc(reservedNames, isSame)
-	if name == "" || len(name) > maxBytes || isTaken {
-		return fmt.Sprint(strings.ToValidUTF8(name[:min(len(name), maxStart)], ""), "#", t.ID)
-	}
-	return name
+	}, name)
+	return strings.TrimSpace(escapeLike.ReplaceAllStringFunc(name, func(code string) string { return "-" + code[1:] }))
 }

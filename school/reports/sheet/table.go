@@ -45,7 +45,7 @@ type Column struct {
 	Cell  func(row int) Cell
 	Foot  Cell // the total
 
-	Width   float64 // in a workbook, in characters; 0 for that of the title
+	Width   float64 // in a workbook, in characters; 0 for that of the title and the first rows
 	Centred bool    // in a workbook with the layout Paper
 }
 

@@ -144,7 +144,7 @@ func (d *fullDisk) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-func TestWriterSendsRowsAsTheyComeAndStopsAtAnError(t *testing.T) {
+func TestWriterStopsAtAnError(t *testing.T) {
 	const rows = 1_000_000
 	for _, form := range []Form{CSV, SpreadsheetCSV, XLSX} {
 		last := 0
@@ -152,8 +152,10 @@ func TestWriterSendsRowsAsTheyComeAndStopsAtAnError(t *testing.T) {
 			last = row
 			return Number(float64(row))
 		}}
-		err := NewWriter(&fullDisk{size: 10_000}, form).Write(Table{Len: rows, Columns: []Column{column}})
-		if !errors.Is(err, errFull) || last > rows/20 {
+		w := new(Spool).NewWriter(t.Context(), &fullDisk{size: 10}, form)
+		err := w.Write(Table{Len: rows, Columns: []Column{column}})
+		w.Discard()
+		if !errors.Is(err, errFull) || last > rows/5 {
 			t.Errorf("form %d: error %v after row %d", form, err, last)
 		}
 	}

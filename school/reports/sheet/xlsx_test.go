@@ -1,9 +1,10 @@
 package sheet
 
 import (
+	"archive/zip"
 	"bytes"
 	"errors"
-	"fmt"
+	"io/fs"
 	"strings"
 	"testing"
 
@@ -11,7 +12,7 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// book reads a workbook with excelize, which shares no code with this package.
+// book reads a workbook.
 type book struct {
 	*excelize.File
 	t *testing.T
@@ -56,9 +57,10 @@ func (b book) wantRows(sheet string, want ...string) {
 func (b book) wantWidths(sheet string, want ...float64) {
 	b.t.Helper()
 	for i := range want {
-		got, err := b.GetColWidth(sheet, columnName(i))
+		column := string(rune('A' + i))
+		got, err := b.GetColWidth(sheet, column)
 		b.check(err)
-		b.equal("width of "+columnName(i), want[i], got)
+		b.equal("width of "+column, want[i], got)
 	}
 }
 
@@ -98,6 +100,7 @@ func (b book) look(id int) string {
 	add(len(s.Border) == 4, "ruled")
 	add(s.Alignment != nil && s.Alignment.Horizontal == "center", "centred")
 	add(s.Fill.Pattern == lightUp, "hatched")
+	add(s.Alignment != nil && s.Alignment.WrapText, "wrapped")
 	return look
 }
 
@@ -124,7 +127,7 @@ func TestListHasItsTitlesFirstAndItsHeadingBelow(t *testing.T) {
 		"A1": "string general bold", "A2": "general", "B3": "string text", "C2": `yyyy\-mm\-dd`, "D2": "time",
 		"E2": "[h]:mm", "F3": "general", "E4": "[h]:mm", "A6": "string text",
 	})
-	b.wantWidths("Sheet1", 6, 34, 12, 4)
+	b.wantWidths("Sheet1", 6, 34, 12, 10)
 	b.equal("frozen rows", 1, b.frozenRows("Sheet1"))
 }
 
@@ -150,7 +153,7 @@ func TestPaperResemblesThePrintedForm(t *testing.T) {
 		"A7": "general bold ruled centred", "E7": "[h]:mm bold ruled centred", "A9": "string general",
 	})
 	b.wantLooks("X-4", map[string]string{"A3": "string general bold"})
-	b.wantWidths("X-3", 4, 32, 10, 4, 8, 4.5)
+	b.wantWidths("X-3", 4, 32, 10, 10, 8, 4.5)
 
 	for _, sheet := range b.GetSheetList() {
 		page, err := b.GetPageLayout(sheet)
@@ -193,7 +196,8 @@ func TestWorksheetsAvoidWhatExcelReserves(t *testing.T) {
 
 func TestListContinuesOnTheNextWorksheet(t *testing.T) {
 	var file bytes.Buffer
-	w, titles := newWorkbook(&file, 3), []string{"a", "b", "c"}
+	w, titles := newWorkbook(t.Context(), &file, new(Spool), nil), []string{"a", "b", "c"}
+	w.maxRows = 3
 	err := errors.Join(
 		w.Write(tableOf(titles, []Cell{Text("0004"), {}, Text("=1+1 <b>&_x0041_")})),
 		w.Write(tableOf(titles, []Cell{Number(-6.175), Date(august17), Time(16, 55, 7)}, []Cell{Word("in"), {}, {}})),
@@ -213,8 +217,56 @@ func TestWorkbookNeedsATable(t *testing.T) {
 	}
 }
 
-func TestColumnNamesContinueAfterZ(t *testing.T) {
-	if got := fmt.Sprintln(columnName(25), columnName(26), columnName(702)); got != "Z AA AAA\n" {
-		t.Errorf("the names are %s", got)
+// part returns the XML of a part of a workbook.
+func part(t *testing.T, file []byte, name string) string {
+	t.Helper()
+	parts, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
+	if err != nil {
+		t.Fatal(err)
 	}
+	content, err := fs.ReadFile(parts, name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(content)
+}
+
+const firstSheet = "xl/worksheets/sheet1.xml"
+
+func TestWorkbookStoresAwkwardTextsAsExcelReadsThem(t *testing.T) {
+	tests := map[string]string{
+		"=1+1":           `<t>=1+1</t>`,
+		" Ani":           `<t xml:space="preserve"> Ani</t>`,
+		"a\x00b\x1b":     "<t>a\ufffdb\ufffd</t>",
+		"a\r\nb":         "<t>a&#xD;\nb</t>",
+		"a_x000D_b":      `<t>a_x005F_x000D_b</t>`,
+		"_x0041_x0042_b": `<r><t>_x</t></r><r><t>0041_x</t></r><r><t>0042_b</t></r>`,
+
+		strings.Repeat("a", 40_000): "<t>" + strings.Repeat("a", 32_767) + "</t>",
+	}
+	for text, want := range tests {
+		got := part(t, encode(t, XLSX, tableOf([]string{"t"}, []Cell{Text(text)})), firstSheet)
+		if !strings.Contains(got, `t="inlineStr"><is>`+want+`</is>`) {
+			t.Errorf("%.20q is not stored as %.80q: %.300s", text, want, got[strings.Index(got, "<sheetData>"):])
+		}
+	}
+}
+
+// A reader such as openpyxl trusts the declared range, and the stream writer cannot know it.
+func TestWorksheetDeclaresNoRangeOfCells(t *testing.T) {
+	table := register()
+	table.Layout = Paper
+	file := encode(t, XLSX, table, table)
+	for _, name := range []string{firstSheet, "xl/worksheets/sheet2.xml"} {
+		if strings.Contains(part(t, file, name), "<dimension") {
+			t.Errorf("%s declares a range", name)
+		}
+	}
+}
+
+// excelize would let a worksheet replace an earlier one of the same name.
+func TestTablesWithTheSameNameAndIDGetTheirOwnWorksheets(t *testing.T) {
+	table := Table{Layout: Paper, Name: "7A", ID: 5, Columns: []Column{{}}}
+	b := open(t, encode(t, XLSX, table, table, table))
+	b.equal("names", []string{"7A", "7A#5", "7A#6"}, b.GetSheetList())
 }
