@@ -15,10 +15,11 @@ type DutyKind uint8
 
 // The kinds of duty.
 const (
-	FrontDeskDuty  DutyKind = 1
-	PrincipalDuty  DutyKind = 2
-	CounsellorDuty DutyKind = 3
-	StandInDuty    DutyKind = 4 // substitutes for the teacher of one class
+	FrontDeskDuty     DutyKind = 1
+	PrincipalDuty     DutyKind = 2
+	CounsellorDuty    DutyKind = 3
+	StandInDuty       DutyKind = 4 // substitutes for the teacher of one class
+	VicePrincipalDuty DutyKind = 5 // has the principal's permissions, and does not sign as principal
 )
 
 // NoEnd is the last day of a duty without an end: 31 December 9999.
@@ -32,6 +33,7 @@ func ParseDutyKind(s string) (DutyKind, bool) { return parseName(dutyNames, s) }
 
 var dutyNames = map[DutyKind]string{
 	FrontDeskDuty: "front_desk", PrincipalDuty: "principal", CounsellorDuty: "counsellor", StandInDuty: "stand_in",
+	VicePrincipalDuty: "vice_principal",
 }
 
 // Duty grants a teacher additional permissions for a range of dates. Unlike other facts, it may exceed MaxDates days,
@@ -82,7 +84,7 @@ func (d Duty) check() error {
 		return invalid.New("user_id", invalid.Missing)
 	}
 	return cmp.Or(
-		checkRange("kind", d.Post, FrontDeskDuty, StandInDuty),
+		checkRange("kind", d.Post, FrontDeskDuty, VicePrincipalDuty),
 		CheckDay("first", d.First), checkRange("last", d.Last, d.First, NoEnd),
 		checkRange("weekday", d.Weekday, 0, 7), d.checkCover(),
 	)

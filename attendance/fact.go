@@ -324,6 +324,8 @@ func (b PutFact) IsNew() bool {
 		return c.isNew()
 	case Note:
 		return c.hasLayout4()
+	case Duty:
+		return c.Post == VicePrincipalDuty
 	case Outage:
 		return true
 	}

@@ -78,6 +78,14 @@ func TestCommandLosesItsActDuringAnUpgrade(t *testing.T) {
 	}
 }
 
+func TestVicePrincipalWaitsForTheUpgrade(t *testing.T) {
+	for post, want := range map[DutyKind]bool{PrincipalDuty: true, VicePrincipalDuty: false} {
+		if _, ok := (Command{Body: PutFact{Content: Duty{Post: post}}}).Fit(MinLevel); ok != want {
+			t.Errorf("%s fits the previous release: %t, want %t", post, ok, want)
+		}
+	}
+}
+
 func TestEntryRefusesCommandsAboveItsLevel(t *testing.T) {
 	commands := []Command{SystemCommand("n1", "", newAudit{Audit{Action: "a", Note: "new"}})}
 	for level, want := range map[uint32]error{MinLevel: ErrMalformed, Level: nil} {

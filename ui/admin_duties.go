@@ -10,6 +10,8 @@ type Duties struct {
 	Teachers  []Choice
 	Classes   []Choice
 	Vacancies []Vacancy // the duties that need a teacher
+	// Principals lists today's principals, if there are several. All but one should be vice-principals.
+	Principals []Duty
 	// Coming lists the duties that are in force or begin later, and Past those that have ended.
 	Coming, Past []Duty
 }
@@ -20,7 +22,7 @@ type Duty struct {
 	ID uint64
 	// Name is the name of the teacher who has the duty.
 	Name string
-	Kind string // front_desk, principal, counsellor or stand_in
+	Kind string // front_desk, principal, vice_principal, counsellor or stand_in
 	// Class names the class of a stand-in. It is "" for other duties.
 	Class   string
 	Weekday int // 1 for Monday … 7 for Sunday; 0 for every day

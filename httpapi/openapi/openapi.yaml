@@ -2537,7 +2537,10 @@ paths:
               required: [user_id, kind, first]
               properties: &duties
                 user_id: {type: integer, description: 'Teacher. It cannot be changed.'}
-                kind: {type: string, enum: [front_desk, principal, counsellor, stand_in], description: 'Kind of duty.'}
+                kind:
+                  type: string
+                  enum: [front_desk, principal, vice_principal, counsellor, stand_in]
+                  description: Kind of duty. A vice-principal has the principal's permissions, and signs no report.
                 group_id:
                   type: integer
                   description: Id of the class. Required for a stand-in, and not allowed for other kinds.
@@ -5462,7 +5465,7 @@ components:
         role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the permissions.'}
         duty:
           type: string
-          enum: [front_desk, principal, counsellor, subject_teacher]
+          enum: [front_desk, principal, vice_principal, counsellor, subject_teacher]
           description: The teacher's duty; omitted if there is none.
     Accounts:
       type: object
@@ -6250,7 +6253,10 @@ components:
         id: {type: integer, examples: [1], description: 'Id.'}
         seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
         user_id: {type: integer, description: 'Teacher. It cannot be changed.'}
-        kind: {type: string, enum: [front_desk, principal, counsellor, stand_in], description: 'Kind of duty.'}
+        kind:
+          type: string
+          enum: [front_desk, principal, vice_principal, counsellor, stand_in]
+          description: Kind of duty.
         group_id: {type: integer, description: Class of a stand-in; omitted for other kinds.}
         note_id:
           type: integer

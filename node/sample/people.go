@@ -22,6 +22,7 @@ const domain = "@sekolah.example"
 const (
 	classSize      = 34
 	classesPerYear = 10
+	viceClass      = 16 // the index of the class whose teacher is the vice-principal
 )
 
 // years are the school's years (grades 10 to 12). A class is named after its year, such as XI-3.
@@ -92,9 +93,11 @@ func New(history int) (*School, error) {
 	s.Users[counsellor-1].Duty = attendance.CounsellorDuty.String()
 	subject := add("teacher")
 	s.Users[subject-1].Duty = subjectTeacher
+	vice := s.Groups[viceClass].Teachers[0]
+	s.Users[vice-1].Duty = attendance.VicePrincipalDuty.String()
 	// Offer one account of each kind on the sign-in page. User 1 is the administrator.
 	teacher, pupil := s.Groups[s.firstEarly()].Teachers[0], s.Groups[0].Members[0]
-	for _, id := range []uint64{1, principal, counsellor, frontDesk, teacher, pupil, subject} {
+	for _, id := range []uint64{1, principal, vice, counsellor, frontDesk, teacher, pupil, subject} {
 		s.Accounts = append(s.Accounts, s.Users[id-1].Account())
 	}
 	return s, nil

@@ -59,7 +59,7 @@ func TestSampleSchoolHasAccountsForAllPeople(t *testing.T) {
 	if err := os.WriteFile(path, b, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if back, err := Read(path); err != nil || len(back.Users) != 1055 || len(back.Accounts) != 7 {
+	if back, err := Read(path); err != nil || len(back.Users) != 1055 || len(back.Accounts) != 8 {
 		t.Fatalf("%+v %v", back, err)
 	}
 }

@@ -22,6 +22,14 @@ var ErrNoDuty = errors.New("teacher has no duty today")
 var errNoDuty = problem.Forbidden(problem.RuleNeedsDuty,
 	"This needs a duty for today. A duty ends with its day or its night.").Because(ErrNoDuty)
 
+// permissionsOf returns the kind of duty whose permissions a duty grants. A vice-principal has the principal's.
+func permissionsOf(kind attendance.DutyKind) attendance.DutyKind {
+	if kind == attendance.VicePrincipalDuty {
+		return attendance.PrincipalDuty
+	}
+	return kind
+}
+
 // dutiesOn returns the duties that are entered for a user on a day. Only the duties of teachers count.
 func dutiesOn(tx *store.ReadTx, u attendance.User, day attendance.Day) ([]attendance.Duty, error) {
 	if u.Role != attendance.Teacher {
@@ -47,7 +55,14 @@ func enteredDuties(tx *store.ReadTx, user uint64, day attendance.Day) (duties []
 // Holders returns the teachers who have a kind of duty on a day, sorted by id. The state stores only each user's
 // current role. So if no current teacher had the duty on a past day, Holders returns the users who had it and now have
 // another role. A removed user remains a holder only where she has signed a closed month.
-func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (all []attendance.User, err error) {
+//
+// Holders determines who signs a document, so a vice-principal is not a holder of the principal's duty.
+func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) ([]attendance.User, error) {
+	return holders(tx, day, func(d attendance.Duty) bool { return d.Post == kind })
+}
+
+// holders is like [Holders], for the duties that match.
+func holders(tx *store.ReadTx, day attendance.Day, match func(attendance.Duty) bool) ([]attendance.User, error) {
 	// Use the index to find the users with any duty that ends on the day or later.
 	var ids []uint64
 	for row := range tx.FactRowsWithRemoved(attendance.DutyFact, 0) {
@@ -56,7 +71,7 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 		}
 	}
 
-	var former []attendance.User
+	var all, former []attendance.User
 	for _, id := range ids {
 		u, err := tx.User(id)
 		if err != nil {
@@ -66,7 +81,7 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 		if err != nil {
 			return nil, err
 		}
-		if !slices.ContainsFunc(duties, func(d attendance.Duty) bool { return d.Post == kind }) {
+		if !slices.ContainsFunc(duties, match) {
 			continue
 		}
 		if u.Removed {
@@ -119,9 +134,10 @@ func signedBeforeRemoval(tx *store.ReadTx, u attendance.User, group uint64, day 
 	return false, nil
 }
 
-// OnDuty returns the active teachers who have a kind of duty today, sorted by id.
+// OnDuty returns the active teachers who have the permissions of a kind of duty today, sorted by id. For the
+// principal's duty, they include the vice-principals.
 func (s *Scope) OnDuty(kind attendance.DutyKind) ([]attendance.User, error) {
-	all, err := Holders(s.ReadTx, kind, s.Today())
+	all, err := holders(s.ReadTx, s.Today(), func(d attendance.Duty) bool { return permissionsOf(d.Post) == kind })
 	if err != nil {
 		return nil, err
 	}
@@ -195,14 +211,14 @@ func (d *Duties) add(tx *store.ReadTx, duty attendance.Duty, day attendance.Day)
 	case attendance.FrontDeskDuty:
 		d.deskDays = append(d.deskDays, day)
 	}
-	d.kinds = append(d.kinds, duty.Post)
+	d.kinds = append(d.kinds, permissionsOf(duty.Post))
 	return nil
 }
 
 // lastMonth returns the first day of the last month.
 func (d Duties) lastMonth() attendance.Day { return (d.today.Month().Since - 1).Month().Since }
 
-// Has reports whether the teacher has a duty of a kind.
+// Has reports whether the teacher has the permissions of a kind of duty. A vice-principal has the principal's.
 func (d Duties) Has(kind attendance.DutyKind) bool { return slices.Contains(d.kinds, kind) }
 
 // atDesk reports whether the teacher has the front desk duty of a day, and that duty holds now.

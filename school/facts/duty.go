@@ -12,8 +12,8 @@ import (
 )
 
 // duties give a teacher extra permissions on certain days: as the front desk (the teacher who handles the day's
-// arrivals), the principal, the counsellor, or a stand-in (a substitute for another teacher's class). Administrators
-// enter all duties, and the principal may enter stand-ins.
+// arrivals), the principal, a vice-principal, the counsellor, or a stand-in (a substitute for another teacher's class).
+// Administrators enter all duties, and the principal may enter stand-ins.
 var duties = Kind{
 	Of:         attendance.DutyFact,
 	Collection: "duties",
@@ -30,6 +30,7 @@ var duties = Kind{
 
 var dutyKinds = []attendance.DutyKind{
 	attendance.FrontDeskDuty, attendance.PrincipalDuty, attendance.CounsellorDuty, attendance.StandInDuty,
+	attendance.VicePrincipalDuty,
 }
 
 var errOtherDuty = problem.Forbidden(problem.RuleAdminsOnly,

@@ -25,3 +25,14 @@ func (w *writer) longDuty() {
 	duty.Last = today + 2*attendance.MaxDates
 	w.mustDo(admin, "", attendance.PutFact{ID: created.ID, Seq: created.Seq, Content: duty})
 }
+
+// vicePrincipal covers a second principal who becomes the vice-principal.
+func (w *writer) vicePrincipal() {
+	teacher := w.mustDo(admin, "", attendance.PutUser{Name: "Lilis", Role: attendance.Teacher, Active: new(true)}).ID
+	days := attendance.Dates{First: attendance.UTCDay(w.now), Last: attendance.NoEnd}
+	duty := attendance.Duty{UserID: teacher, Post: attendance.PrincipalDuty, Dates: days}
+	created := w.mustDo(admin, "", attendance.PutFact{Content: duty})
+
+	duty.Post = attendance.VicePrincipalDuty
+	w.mustDo(admin, "vice-principal", attendance.PutFact{ID: created.ID, Seq: created.Seq, Content: duty})
+}

@@ -19,8 +19,8 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	t.Parallel()
 	s := newStaff(t)
 	wantParts(t, s.request(sariID, "kind=annual_leave&first=2026-12-01&last=2026-12-02&text=Umrah"),
-		"The principal will decide.", "Annual leave waiting for the principal")
-	wantParts(t, s.request(watiID, "kind=official_travel&first="+tuesday), "The principal will decide.")
+		"a vice-principal will decide.", "Annual leave waiting for the principal")
+	wantParts(t, s.request(watiID, "kind=official_travel&first="+tuesday), "a vice-principal will decide.")
 	wantParts(t, s.request(principalID, "code=sick&first="+monday), "An admin will decide.")
 	wantParts(t, s.request(aniID, "code=sick&first="+monday), "Sent to the homeroom teacher.")
 	s.form(aniID, "/history", otherDates+"kind=annual_leave&first="+monday, http.StatusForbidden)

@@ -52,7 +52,7 @@ type Account struct {
 	Email    string `json:"email"`
 	Password string `json:"password"`
 	Role     string `json:"role"`           // student, teacher or admin
-	Duty     string `json:"duty,omitempty"` // front_desk, principal, counsellor or subject_teacher
+	Duty     string `json:"duty,omitempty"` // a kind of duty, such as principal, or subject_teacher
 }
 
 // Errors of a Demo.

@@ -103,7 +103,9 @@ func Vacancies(s *access.Scope) ([]Vacancy, error) {
 }
 
 // posts lists the posts in the order in which the pages show them.
-var posts = []attendance.DutyKind{attendance.PrincipalDuty, attendance.CounsellorDuty, attendance.FrontDeskDuty}
+var posts = []attendance.DutyKind{
+	attendance.PrincipalDuty, attendance.VicePrincipalDuty, attendance.CounsellorDuty, attendance.FrontDeskDuty,
+}
 
 // roster contains a school's recent duties and its calendar.
 type roster struct {
