@@ -170,9 +170,8 @@ func (b rows) foundRow(m register.Member) (ui.Pupil, error) {
 		p.MayReturn = true
 	case !b.where(m).AtSchool || m.IsUnconfirmed(): // The person is not here, or has only checked in remotely.
 		p.MayCheckIn = !m.Excused()
-	case m.IsLate():
-		p.MayPrintSlip = true
-	default: // A pupil who is at school may be sent home ill.
+	default: // A pupil who is at school may be sent home ill, also after a late arrival.
+		p.MayPrintSlip = m.IsLate()
 		p.MaySendHome = m.Arrived() && m.Role == attendance.Student && m.Session.Number != 0 &&
 			mayExcuse(b.tx, m.ID, m.Session.Day)
 	}

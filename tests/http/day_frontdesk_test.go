@@ -257,3 +257,10 @@ func TestTripHasOneRowAlthoughSomeHaveCheckedIn(t *testing.T) {
 	s.wantOutline("/desk", `leave|batch-\d+`, "leave batch-1")
 	s.wantWords(adminID, "/desk", "1 sick, on leave or on school duty", "On school duty · 2 people")
 }
+
+func TestDeskSendsALatePupilHomeFromHerRow(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.checkInAt("07:40", aniID, "in")
+	wantParts(t, s.page(adminID, "/desk?q=ani"), `action="/people/3/sent-home"`, "/slip")
+}
