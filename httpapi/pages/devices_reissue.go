@@ -54,6 +54,9 @@ func (s *Site) reissueCard(r *request, in *form, _ *ui.Reissue) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	then := done(reissuePath, "cards_issued").naming(details{user: pupil})
-	return then, people.ReissueCard(r.Context(), r.Caller, s.Auth.Rand, in.key, pupil)
+	hadCard, err := people.ReissueCard(r.Context(), r.Caller, s.Auth.Rand, in.key, pupil)
+	if hadCard {
+		return done(reissuePath, "card_replaced").naming(details{user: pupil}), err
+	}
+	return done(reissuePath, "cards_issued").naming(details{user: pupil}), err
 }

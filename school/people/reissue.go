@@ -9,15 +9,23 @@ import (
 )
 
 // ReissueCard replaces the printed card of a pupil, for example after it was lost. The caller must be an administrator,
-// or a teacher of the pupil's current class.
-func ReissueCard(ctx context.Context, c *access.Caller, random io.Reader, key string, pupil uint64) error {
-	if err := needToReissue(ctx, c, pupil); err != nil {
-		return problem.NotDone(key, err)
+// or a teacher of the pupil's current class. It reports whether the pupil had a card before.
+func ReissueCard(
+	ctx context.Context, c *access.Caller, random io.Reader, key string, pupil uint64,
+) (hadCard bool, _ error) {
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		if err := s.NeedToReissue(pupil); err != nil {
+			return err
+		}
+		u, err := s.User(pupil)
+		if err != nil {
+			return err
+		}
+		hadCard = u.PrintedCard != ""
+		return nil
+	})
+	if err != nil {
+		return false, problem.NotDone(key, err)
 	}
-	return ReplaceCard(ctx, c, random, key, pupil)
-}
-
-func needToReissue(ctx context.Context, c *access.Caller, pupil uint64) error {
-	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error { return s.NeedToReissue(pupil) })
-	return err
+	return hadCard, ReplaceCard(ctx, c, random, key, pupil)
 }

@@ -157,3 +157,12 @@ func TestActivityLogNamesPrintedCards(t *testing.T) {
 	s.form(adminID, "/admin/cards/2/print", "", http.StatusSeeOther)
 	s.wantWords(adminID, "/admin/audit", "Citra Printed card")
 }
+
+func TestReplacedCardSaysThatTheOldOneHasStopped(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	for _, want := range []string{"ready to print", "The old card has stopped working."} {
+		saved := s.form(teacherID, "/people/3/card", "", http.StatusSeeOther)
+		s.wantWords(teacherID, saved.Header.Get("Location"), want)
+	}
+}
