@@ -31,6 +31,9 @@ type Gateway struct {
 	// counts them as if every guardian had chosen them.
 	Chosen, All Messages
 
+	// NeedsPrivate reports whether no message can be sent, because the stored address is not public.
+	NeedsPrivate bool
+
 	// Phone, Fault and Detail describe a test message that has failed.
 	Phone  string
 	Fault  string // selects the text gatewayfault.FAULT

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"mime"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"regexp"
 	"slices"
@@ -93,6 +94,20 @@ func (e Endpoint) Check() error {
 	e.isStrict = true
 	_, err := e.request(Message{ID: "a-1", Phone: "6281200000000", Text: "\"a\" & b\n", Kind: Trial})
 	return err
+}
+
+// NeedsPrivate reports whether the URL itself shows that no message can be sent until Private is set. It resolves no
+// names, so a name that leads to a private network is found only by an attempt.
+func (e Endpoint) NeedsPrivate() bool {
+	u, ok := outbound.ParseURL(e.URL)
+	if !ok || e.Private {
+		return false
+	}
+	ip, err := netip.ParseAddr(u.Hostname())
+	if err != nil {
+		return strings.EqualFold(u.Hostname(), "localhost")
+	}
+	return !outbound.Public(ip.Unmap())
 }
 
 // withoutParameters removes {parameters} wherever it is allowed: in a JSON body, outside of strings. Any other use

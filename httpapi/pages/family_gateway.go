@@ -57,6 +57,7 @@ func (s *Site) readGateway(r *request, d *ui.Gateway) error {
 	}
 	d.Enabled, d.Origin = stored.Enabled, stored.Gateway.Origin()
 	d.HasToken, d.SendsPlainText = stored.Gateway.Token != "", stored.Gateway.SendsPlainText()
+	d.NeedsPrivate = stored.Gateway.NeedsPrivate() && !(s.Hosting.IsOn() && s.Hosting.AllowsPrivateGateway)
 	if s.Operator.Demo != nil && strings.HasSuffix(stored.Gateway.URL, demoGatewayPath) {
 		d.DemoURL = stored.Gateway.URL
 		if r.IsProxied() { // In containers, only the nodes can resolve the gateway's host.

@@ -42,6 +42,7 @@ func TestGatewayIsSetAndTriedOnItsPage(t *testing.T) {
 	wantParts(t, s.page(adminID, path+"?preset=wablas"), "/api/send-message", "secret key")
 
 	s.form(adminID, path, settings("token", token), http.StatusSeeOther)
+	wantParts(t, s.page(adminID, path), "address is not public")
 	for field, value := range map[string]string{
 		"url": "gateway", "headers": "Bearer", "body": "{text}", "pause_seconds": "61", "language": "jv",
 		"absent_text": "{nama}", "late_text": "late", "retraction_text": "{name}",
@@ -60,6 +61,7 @@ func TestGatewayIsSetAndTriedOnItsPage(t *testing.T) {
 	wantParts(t, try(http.StatusOK), "address is not public")
 
 	s.form(adminID, path, settings("private", "true"), http.StatusSeeOther) // keeps the token
+	wantAbsent(t, s.page(adminID, path), "address is not public")
 	wantParts(t, try(http.StatusOK), "Apakah pesannya sampai?")
 	server.AnswerWith(func(gateway.Message) gatewaytest.Answer { return gatewaytest.NoQuota })
 	wantParts(t, try(http.StatusOK), "insufficient quota")
