@@ -73,6 +73,8 @@ func (p Pupil) ShowsOnlyTold() bool {
 // late arrival.
 type Note struct {
 	Dates
+	// Runs lists the days of a note that leaves out some of its Dates. It is nil for any other note.
+	Runs []Dates
 	// Seq is the sequence number of the event that last changed the note.
 	ID, Seq uint64
 	Code    Code

@@ -80,6 +80,16 @@ type FamilyDay struct {
 	Codes []Code
 }
 
+// Objectable returns the code to which a guardian may want to object: Absent or else Late. It is "" for any other day.
+func (d FamilyDay) Objectable() Code {
+	for _, code := range []Code{Absent, Late} {
+		if slices.Contains(d.Codes, code) {
+			return code
+		}
+	}
+	return ""
+}
+
 // ComingDay is a school day for which an absence can be reported.
 type ComingDay struct {
 	Date time.Time
@@ -115,6 +125,8 @@ type FamilyChild struct {
 	Skipped []PupilLesson
 
 	Requests []Note
+	// Objectable lists the days of Month with an absence or a lateness, the latest first.
+	Objectable []FamilyDay
 
 	// OffersArrivals reports whether the school offers a message at each arrival and departure. GetsArrivals reports
 	// whether the guardian has chosen these messages.

@@ -1,5 +1,7 @@
 package ui
 
+import "slices"
+
 // FamilyHome is the page with the children that a guardian's phone is linked to.
 type FamilyHome struct {
 	Inputs
@@ -18,7 +20,7 @@ type FamilyCard struct {
 	// Requests lists the requests for leave for today or later.
 	Requests []FamilyRequest
 
-	Coming []ComingDay // the next school days
+	Coming []ComingDay // the next school days without leave
 	// Chosen is the index in Coming of the day for which the guardian most likely reports an absence.
 	Chosen int
 	// Continued is the attendance code of a request that ends just before the chosen day, or "". For example, a child
@@ -29,6 +31,12 @@ type FamilyCard struct {
 // Next returns the chosen day.
 func (c FamilyCard) Next() ComingDay { return c.Coming[c.Chosen] }
 
-// Near returns the two days that have their own buttons for reporting an absence. The chosen day is one of them. They
-// are the chosen day and the day before it, or the first two days of Coming if the first is chosen.
-func (c FamilyCard) Near() []ComingDay { return c.Coming[max(0, c.Chosen-1):][:2] }
+// LastObjectable returns the latest day of Week with an absence or a lateness, or nil.
+func (c FamilyCard) LastObjectable() *FamilyDay {
+	for _, day := range slices.Backward(c.Week) {
+		if day.Objectable() != "" {
+			return &day
+		}
+	}
+	return nil
+}

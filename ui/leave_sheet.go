@@ -26,7 +26,7 @@ type LeaveSheet struct {
 
 	// Absent and Coming are the tiles: earlier days on which the person was absent, and the next school days.
 	Absent, Coming []LeaveDay
-	Covered        time.Time // the first day that Coming skips because it has leave; zero for none
+	Covered        []CoveredDays // the days that have no tile because they have leave
 
 	HasOtherDates    bool   // the user may enter other days than those of the tiles
 	Earliest, Latest string // limits of the first day; "" for none
@@ -65,9 +65,20 @@ func (s LeaveSheet) HasHours() bool {
 type LeaveDay struct {
 	ComingDay
 	IsPicked bool
-	// IsGuess reports whether the day is only preselected. JavaScript then clears it when the user first picks another
-	// day.
-	IsGuess bool
+}
+
+// CoveredDays are consecutive days that already have leave.
+type CoveredDays struct {
+	Dates
+	Code  Code
+	State string // requested or approved
+}
+
+// Overlap is the question whether to save a note for days that already have leave.
+type Overlap struct {
+	Days []CoveredDays
+	// Confirmation is the value of the checkbox that answers the question.
+	Confirmation string
 }
 
 // OverruledSession is a session whose code Present or Late the leave would replace. JavaScript reads it.

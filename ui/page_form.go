@@ -21,6 +21,8 @@ type Form struct {
 	PhotoPath string
 	// HasPhoto reports whether that leave was saved with its photo.
 	HasPhoto bool
+	// Overlap is the question that a leave sheet asks before it saves. It may be nil.
+	Overlap *Overlap
 
 	// NextStep is the next step of the setup checklist, which is suggested after an action has succeeded. It may be
 	// nil.

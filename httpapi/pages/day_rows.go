@@ -137,7 +137,7 @@ func plainNote(tx *access.Scope, f attendance.Fact) ui.Note {
 	return ui.Note{
 		Dates: uiDates(n.Dates), ID: f.ID, Seq: f.Seq, Code: ui.Code(n.Code.String()), State: n.State.String(),
 		Text: n.Text, Session: n.Session, From: uiBound(n.From), Until: uiBound(n.Until), Reason: n.Reason.String(),
-		Batch: n.Batch, ByGuardian: n.ByGuardian, IsOneSpan: n.IsOneSpan(),
+		Batch: n.Batch, ByGuardian: n.ByGuardian, IsOneSpan: n.IsOneSpan(), Runs: uiRuns(n),
 	}
 }
 

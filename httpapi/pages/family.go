@@ -131,9 +131,9 @@ func (s *Site) readChildren(
 	return nil
 }
 
-// familyToday returns a child's attendance on the current school day. If one of the leave requests covers that day and
-// is undecided, the result also has the code that the guardian has reported.
-func familyToday(tx *access.Scope, child link.Child, requests []link.Request) ui.FamilyToday {
+// familyToday returns a child's attendance on the current school day. If only an undecided request covers that day, the
+// result also has the code that the guardian has reported.
+func familyToday(tx *access.Scope, child link.Child) ui.FamilyToday {
 	d := ui.FamilyToday{
 		Path: auth.ChildPath(tx.Viewer.ID), Name: child.Name, Class: child.Class, Teachers: child.Teachers,
 		Day: child.Session.Day.Time(), Unsure: child.Unsure,
@@ -142,10 +142,8 @@ func familyToday(tx *access.Scope, child link.Child, requests []link.Request) ui
 	for _, m := range child.Marks {
 		d.Marks = append(d.Marks, uiMemberOn(tx, child.Session.Day, "", m))
 	}
-	for _, n := range requests {
-		if n.State == attendance.Requested && n.Covers(child.Session.Day) {
-			d.Reported = ui.Code(n.Code.String())
-		}
+	if cover := child.CoverOn(tx, child.Session.Day); cover.State == attendance.Requested {
+		d.Reported = ui.Code(cover.Code.String())
 	}
 	return d
 }
@@ -221,7 +219,7 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 	if err != nil {
 		return err
 	}
-	d.FamilyToday, d.Requests = familyToday(tx, child, requests), nil
+	d.FamilyToday, d.Requests = familyToday(tx, child), nil
 	if d.Calendar, err = readCalendarToday(tx, tx.Viewer); err != nil {
 		return err
 	}
@@ -236,6 +234,7 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 	href := func(day attendance.Day) string { return address(d.Path, "date", day.String()) + "#month" }
 	d.Month = drawMonth(tx, child.Verdict, attendance.DaySet{child.Days}, day, href, false)
 	d.Month.Coverage = uiCoverage(child.Coverage(day.Month()))
+	d.Objectable = objectableDays(child, day.Month())
 	semester := recap.Semester(today)
 	soFar := attendance.DayRange{Since: semester.Since, Until: today + 1}
 	totals := child.Totals(soFar)

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/reports/timesheet"
 	"github.com/hadir-school/hadir/ui"
@@ -70,7 +71,7 @@ func sendHomeButton(r *request, in *form, _ *noData) (next, error) {
 	return afterButton(back, "note_saved").naming(details{key: in.key}).undoable(in.key), err
 }
 
-// excuse stores the approved notes from the leave sheet on a person's page, and redirects to their first day.
+// excuse stores the approved note from the leave sheet on a person's page, and redirects to its first day.
 func excuse(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	user, err := r.PathID()
 	if err != nil {
@@ -81,13 +82,21 @@ func excuse(r *request, in *form, _ *ui.PersonPage) (next, error) {
 		in.values.Del("first")
 		in.values.Del("last")
 	}
-	r.BeginAct(attendance.EntryAct, in.key) // Each run of days is a note of its own.
 	saved, err := createLeave(r, in, user, attendance.Approved)
 	if err != nil {
-		return nil, err
+		return askAboutOverlap(r, in, aboutOtherDays(err))
 	}
 	then := in.orReturn("note_saved", done(dayOf(user, saved.days.Since), "note_saved"))
 	return then.naming(saved).undoable(in.keyFor("note")), nil
+}
+
+// aboutOtherDays turns the refusal of a stand-in, which names no day, into a refusal of the days of her note. Other
+// days may be permitted, so the sheet then stays open with its input.
+func aboutOtherDays(err error) error {
+	if rule := problem.Of(err).Rule; rule != problem.RuleStandIn && rule != problem.RuleActingTeacher {
+		return err
+	}
+	return problem.Forbidden(problem.RuleOwnDays, "The note includes days outside your duty.").Because(err)
 }
 
 // depart stores a departure: the person is sent home ill, or leaves with a permit. For a permit, it redirects to the
@@ -158,8 +167,12 @@ func (all leaveForms) form(id string, defaults url.Values) ui.LeaveForm {
 }
 
 // mayEnterLeave reports whether the caller may enter leave for the page's day or for a recent day. A report opens a
-// person on the first day of its period, which the caller may be unable to change.
+// person on the first day of its period, which the caller may be unable to change. A stand-in is offered
+// leave only on the days of her duty.
 func (p personDay) mayEnterLeave(tx *access.Scope) bool {
+	if tx.StandsInFor(p.user.ID) {
+		return mayExcuse(tx, p.user.ID, p.day)
+	}
 	for day := tx.Today(); day >= tx.Today()-attendance.NoteDaysBack; day-- {
 		if mayExcuse(tx, p.user.ID, day) {
 			return true
@@ -213,6 +226,12 @@ func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *ui
 	}
 	addKinds(sheet, timesheet.OnDuty)
 	offerLeaveDays(tx, days, sheet)
+	if !sheet.Open && isAllowed(p.day) {
+		sheet.Values.Set("first", p.day.String())
+	}
+	if tx.StandsInFor(user) {
+		sheet.Earliest = firstAllowed(tx.Today(), isAllowed).String()
+	}
 	if err := offerPhoto(tx, user, sheet); err != nil {
 		return err
 	}
@@ -229,6 +248,15 @@ func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *ui
 	}
 	d.Sheet = sheet
 	return nil
+}
+
+// firstAllowed returns the earliest allowed day of the past year, or today if no earlier day is allowed.
+func firstAllowed(today attendance.Day, isAllowed func(attendance.Day) bool) attendance.Day {
+	day := today - attendance.MaxDates
+	for day < today && !isAllowed(day) {
+		day++
+	}
+	return day
 }
 
 // mayHaveDeparted reports whether the caller may enter a departure on the page's day. Only a person who has come, or

@@ -235,13 +235,12 @@ func offerPhoto(tx *access.Scope, user uint64, sheet *ui.LeaveSheet) (err error)
 	return err
 }
 
-// offerPhotoAfter makes the success message offer the upload of a photo for the notes that a leave sheet has just
-// saved. The photo belongs to the last note, so that it is kept for all of their days. The notes are already stored, so
-// an error only omits the offer.
-func (r *request) offerPhotoAfter(notes []attendance.Note) {
+// offerPhotoAfter makes the success message offer the upload of a photo for the note that a leave sheet has just saved.
+// The note is already stored, so an error only omits the offer.
+func (r *request) offerPhotoAfter(note attendance.Note) {
 	var id uint64
 	_, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
-		id, err = photos.NoteFor(tx, notes[len(notes)-1])
+		id, err = photos.NoteFor(tx, note)
 		return err
 	})
 	if err != nil {

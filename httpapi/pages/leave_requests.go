@@ -166,11 +166,11 @@ func readOwnSheet(tx *access.Scope, code string, d *ui.History) error {
 	return offerPhoto(tx, tx.Viewer.ID, sheet)
 }
 
-// requestLeave creates the caller's own requests.
+// requestLeave creates the caller's own request.
 func requestLeave(r *request, in *form, _ *ui.History) (next, error) {
 	saved, err := createLeave(r, in, r.User.ID, attendance.Requested)
 	if err != nil {
-		return nil, err
+		return askAboutOverlap(r, in, err)
 	}
 	return done(historyPath, "requested").naming(saved), nil
 }

@@ -2,6 +2,8 @@ package pages
 
 import (
 	"cmp"
+	"errors"
+	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -9,7 +11,6 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/reports/timesheet"
 	"github.com/hadir-school/hadir/ui"
@@ -17,13 +18,14 @@ import (
 
 // The leave sheet is the dialog in which a user enters sickness or leave. It opens over a person's page, the user's own
 // history, and the guardians' start page. It offers days as tiles, which are checkboxes, or lets the user type other
-// dates. Each of these pages decides which days it offers, and what it does with the resulting notes, which are the
-// stored leave entries.
+// dates. Each of these pages decides which days it offers, and what it does with the resulting note, which is the
+// stored leave entry.
 
 const (
 	leaveParam = "leave" // opens the sheet; its value is sick or excused
 	dayBox     = "on."   // followed by the date of a tile
-	maxTiles   = 10      // limit on the checked tiles of a submitted form
+
+	maxTiles = attendance.MaxGaps + 1 // limit on the checked tiles of a submitted form
 )
 
 // newLeaveSheet returns the sheet for a code, without its days. The code is sick or excused. in contains the values of
@@ -56,8 +58,8 @@ func addKinds(sheet *ui.LeaveSheet, kinds ...timesheet.Kind) {
 
 // offerLeaveDays fills the tiles of a sheet. The caller must set sheet.Kinds first.
 //
-// A refused form keeps each of its days, even a day that is no longer offered. After a partial failure, the retry
-// therefore sends the same notes.
+// A refused form keeps each of its days, even a day that is no longer offered. After an unknown outcome, the retry
+// therefore sends the same note.
 func offerLeaveDays(tx *access.Scope, days register.LeaveDays, sheet *ui.LeaveSheet) {
 	picked, _ := pickedDays(sheet.Values) // The action has reported an invalid day.
 	absent, coming := days.Absent, days.Coming
@@ -75,17 +77,13 @@ func offerLeaveDays(tx *access.Scope, days register.LeaveDays, sheet *ui.LeaveSh
 	// A new form preselects the most likely day. A refused form (sheet.Open) keeps the user's choice.
 	tiles := func(all []attendance.Day) (tiles []ui.LeaveDay) {
 		for _, day := range slices.Sorted(slices.Values(all)) {
-			isGuess := !sheet.Open && day == days.Likely
-			isPicked := isGuess || slices.Contains(picked, day)
-			tile := ui.LeaveDay{ComingDay: comingDay(tx.Today(), day), IsPicked: isPicked, IsGuess: isGuess}
-			tiles = append(tiles, tile)
+			isPicked := (!sheet.Open && day == days.Likely) || slices.Contains(picked, day)
+			tiles = append(tiles, ui.LeaveDay{ComingDay: comingDay(tx.Today(), day), IsPicked: isPicked})
 		}
 		return tiles
 	}
 	sheet.Absent, sheet.Coming = tiles(absent), tiles(coming)
-	if len(days.Covered) > 0 {
-		sheet.Covered = days.Covered[0].Time()
-	}
+	sheet.Covered = uiCovers(days.Covered)
 	if !sheet.Open {
 		sheet.Values = url.Values{"first": {cmp.Or(days.Likely, tx.Today()).String()}}
 	}
@@ -102,6 +100,31 @@ func offerLeaveDays(tx *access.Scope, days register.LeaveDays, sheet *ui.LeaveSh
 			sheet.Overruled[kind] = append(sheet.Overruled[kind], session)
 		}
 	}
+}
+
+// uiCovers returns the days that already have leave. It joins consecutive days with the same leave.
+func uiCovers(covers []register.Cover) (all []ui.CoveredDays) {
+	var previous register.Cover
+	for _, c := range covers {
+		if c.Day != previous.Day+1 || c.Code != previous.Code || c.State != previous.State {
+			all = append(all, ui.CoveredDays{Code: ui.Code(c.Code.String()), State: c.State.String()})
+			all[len(all)-1].First = c.Day.Time()
+		}
+		all[len(all)-1].Last = c.Day.Time()
+		previous = c
+	}
+	return all
+}
+
+// uiRuns returns the runs of consecutive days of a note with gaps, and nil for any other note.
+func uiRuns(n attendance.Note) (runs []ui.Dates) {
+	if n.Gaps == "" {
+		return nil
+	}
+	for _, run := range n.Runs() {
+		runs = append(runs, uiDates(attendance.Dates{First: run.Since, Last: run.Until - 1}))
+	}
+	return runs
 }
 
 func comingDay(today, day attendance.Day) ui.ComingDay {
@@ -133,17 +156,17 @@ func pickedDays(values url.Values) (days []attendance.Day, _ error) {
 	return days, nil
 }
 
-// leaveNotes returns the notes of a submitted sheet, without their user and state. Consecutive checked days form one
-// note: Monday, Tuesday and Thursday become two notes. Typed dates form a single note.
-func (f *form) leaveNotes() ([]attendance.Note, error) {
+// leaveNote returns the note of a submitted sheet, without its user and state. It covers exactly the ticked days or the
+// typed dates.
+func (f *form) leaveNote() (attendance.Note, error) {
 	days, err := pickedDays(f.values)
 	if err != nil {
-		return nil, err
+		return attendance.Note{}, err
 	}
 	isOtherDates := f.text("when") == ui.OtherDates
 	// The user must either check tiles or type dates.
 	if isOtherDates == (len(days) > 0) {
-		return nil, invalid.New("when", invalid.Missing)
+		return attendance.Note{}, invalid.New("when", invalid.Missing)
 	}
 
 	fields := f.note("session")
@@ -152,46 +175,52 @@ func (f *form) leaveNotes() ([]attendance.Note, error) {
 		fields["code"], fields["reason"] = code.String(), reason.String()
 	}
 	if isOtherDates {
-		note, err := fields.Note()
-		return []attendance.Note{note}, err
+		return fields.Note()
 	}
 
-	var notes []attendance.Note
-	for _, run := range facts.Runs(days) {
-		fields["first"], fields["last"] = run.First.String(), run.Last.String()
-		note, err := fields.Note()
-		if err != nil {
-			return nil, err
-		}
-		notes = append(notes, note)
+	dates, gaps := attendance.DatesOf(days...)
+	fields["first"], fields["last"] = dates.First.String(), dates.Last.String()
+	note, err := fields.Note()
+	if err != nil {
+		return attendance.Note{}, err
 	}
-	if len(notes) > 1 && notes[0].HasHours() { // "From 11:00" could mean each run, or only the first day.
-		return nil, invalid.New("runs", invalid.Conflict, "from")
+	if gaps != "" && note.HasHours() { // "From 11:00" could mean each run of days, or only the first day.
+		return attendance.Note{}, invalid.New("runs", invalid.Conflict, "from")
 	}
-	return notes, nil
+	note.Gaps = gaps
+	return note, nil
 }
 
-// createLeave stores the notes of a sheet, and returns them as the details of the success message.
+// createLeave stores the note of a sheet, and returns it as the details of the success message.
 func createLeave(r *request, in *form, user uint64, state attendance.NoteState) (details, error) {
-	notes, err := in.leaveNotes()
+	note, err := in.leaveNote()
 	if err != nil {
 		return details{}, err
 	}
-	for i := range notes {
-		notes[i].UserID, notes[i].State = user, state
-	}
-	if err := facts.CreateNotes(r.Context(), r.Caller, in.keyFor("note"), notes); err != nil {
+	note.UserID, note.State = user, state
+
+	err = register.EnterLeave(r.Context(), r.Caller, in.keyFor("note"), note, in.text("confirmed"))
+	if err != nil {
 		return details{}, err
 	}
-	r.offerPhotoAfter(notes)
-	return noteDetails(notes...), nil
+	r.offerPhotoAfter(note)
+	return noteDetails(note), nil
 }
 
-// noteDetails returns the details of one or more notes that differ only in their days.
-func noteDetails(notes ...attendance.Note) (d details) {
-	d.addNote(notes[0])
-	for _, later := range notes[1:] {
-		d.runs = append(d.runs, later.Days())
+// askAboutOverlap handles the error of a sheet's action. If some of the days already have leave, the sheet stays open,
+// and asks whether to save the note all the same. Any other error is returned.
+func askAboutOverlap(r *request, in *form, err error) (next, error) {
+	overlap, ok := errors.AsType[register.OverlapError](err)
+	if !ok {
+		return nil, err
 	}
+	r.inputs.Form.Key = in.key
+	r.inputs.Form.Overlap = &ui.Overlap{Days: uiCovers(overlap.Covers), Confirmation: overlap.Confirmation()}
+	return stay(http.StatusOK), nil
+}
+
+// noteDetails returns the details of a note.
+func noteDetails(note attendance.Note) (d details) {
+	d.addNote(note)
 	return d
 }

@@ -201,7 +201,10 @@ func (d *details) addFact(fact attendance.Fact) {
 
 // addNote adds the person, the kind, the days and the hours of a leave note.
 func (d *details) addNote(n attendance.Note) {
-	d.user, d.days = n.UserID, n.Days()
+	d.user = n.UserID
+	if runs := n.Runs(); len(runs) > 0 {
+		d.days, d.runs = runs[0], runs[1:]
+	}
 	d.from, d.until = n.From, n.Until
 	d.label = "code." + n.Code.String()
 	if n.Reason != 0 {

@@ -54,7 +54,11 @@ func standInPathFor(tx *access.Scope, f attendance.Fact, back string) (string, e
 	if err != nil || len(classes) == 0 || !settings.WiderRights.IsOn(tx.ReadTx) {
 		return "", err
 	}
-	return standInPathOf(classes[0], max(n.First, tx.Today()), "note", fmt.Sprint(f.ID), "return", back), nil
+	coming := n.Runs().Within(tx.Today().Onwards())
+	if len(coming) == 0 {
+		return "", nil
+	}
+	return standInPathOf(classes[0], coming[0].Since, "note", fmt.Sprint(f.ID), "return", back), nil
 }
 
 // readGap reads the gap that the URL selects: the days on which a class lacks its teacher.

@@ -119,7 +119,9 @@ func (w *writer) note(c command, deed string, n attendance.Note) Line {
 		slices.Reverse(users)
 		whom = w.users(users)
 	}
-	l.add(w.days(n.Days()))
+	for _, run := range n.Runs() {
+		l.add(w.days(run))
+	}
 	if n.From.Set {
 		l.add(w.lang.Text("log.since", w.clock(n.From.At)))
 	}
@@ -166,7 +168,9 @@ func (w *writer) photo(e attendance.Event, deed string, note uint64) Line {
 	}
 	n, _ := f.Content.(attendance.Note)
 	l := Line{Day: n.First, Sentence: w.sentence(e, deed, w.pupil(n.UserID, n.First))}
-	l.add(w.days(n.Days()))
+	for _, run := range n.Runs() {
+		l.add(w.days(run))
+	}
 	return l
 }
 

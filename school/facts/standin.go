@@ -46,7 +46,8 @@ func ReadGap(s *access.Scope, class uint64, day attendance.Day, preferred uint64
 		// The facts are sorted by their last day. So a teacher's longest leave wins, unless the preferred note has been
 		// found.
 		for _, f := range all {
-			if n := as[attendance.Note](f.Content); leavesGap(n) && (g.Leave.ID != preferred || preferred == 0) {
+			n := as[attendance.Note](f.Content)
+			if leavesGap(n) && n.Includes(g.First) && (g.Leave.ID != preferred || preferred == 0) {
 				g.Leave, g.Last = f, n.Last
 			}
 		}

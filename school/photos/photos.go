@@ -107,7 +107,8 @@ func NoteFor(s *access.Scope, entered attendance.Note) (uint64, error) {
 	var newest attendance.Fact
 	for _, f := range all {
 		n, _ := f.Content.(attendance.Note)
-		isSame := n.Dates == entered.Dates && n.Code == entered.Code && n.ByGuardian == isGuardian(s)
+		hasSameDays := n.Dates == entered.Dates && n.Gaps == entered.Gaps
+		isSame := hasSameDays && n.Code == entered.Code && n.ByGuardian == isGuardian(s)
 		if isSame && takesPhoto(n) && f.ID > newest.ID {
 			newest = f
 		}

@@ -25,8 +25,8 @@ type LeaveDays struct {
 	Coming []attendance.Day // the next school days, from the day of the running session on
 	Likely attendance.Day   // the coming day that the form is probably about; 0 for none
 
-	// Covered are the caller's own days that Coming skips, because they have requested or approved leave.
-	Covered []attendance.Day
+	// Covered are the days that Absent and Coming skip, because they have requested or approved leave.
+	Covered []Cover
 
 	person   Person
 	past     attendance.DayRange // ends with today
@@ -59,8 +59,8 @@ func ReadLeaveDays(s *access.Scope, user uint64, mayEnter func(attendance.Day) b
 		nextSeq: s.Meta().Seq + 1, mayEnter: mayEnter,
 	}
 	isOwn := user == s.Viewer.ID
-	d.findAbsent(first, isOwn)
-	d.findComing(attendance.DayRange{Since: first, Until: period.Until}, isOwn)
+	d.findAbsent(s, first)
+	d.findComing(s, attendance.DayRange{Since: first, Until: period.Until})
 	// Choose the likely day, as described above.
 	if i := slices.IndexFunc(d.Coming, person.mayMiss); isOwn && i >= 0 {
 		d.Likely = d.Coming[i]
@@ -70,36 +70,37 @@ func ReadLeaveDays(s *access.Scope, user uint64, mayEnter func(attendance.Day) b
 	return d, nil
 }
 
-// findAbsent sets Absent from the days before a day. It skips an absence that a note would leave as it is, and the
-// days for which the caller has already requested leave.
-func (d *LeaveDays) findAbsent(before attendance.Day, isOwn bool) {
+// findAbsent sets Absent from the days before a day. It skips an absence that a note would leave as it is.
+func (d *LeaveDays) findAbsent(s *access.Scope, before attendance.Day) {
 	excused := d.withNote(attendance.Sick, 0)
 	for day := before - 1; d.past.Has(day) && len(d.Absent) < maxAbsentDays; day-- {
 		isAbsent := func(m attendance.Mark) bool { return m.Code == attendance.Absent }
 		i := slices.IndexFunc(d.person.Verdict(day).Marks, isAbsent)
-		if i < 0 || (isOwn && d.person.hasWholeDayLeave(day)) {
-			continue
-		}
-		if excused.Verdict(day).Marks[i].Code == attendance.Sick && d.mayEnter(day) {
-			d.Absent = append(d.Absent, day)
+		if i >= 0 && excused.Verdict(day).Marks[i].Code == attendance.Sick && d.mayEnter(day) {
+			d.Absent = d.offer(s, d.Absent, day)
 		}
 	}
 	slices.Reverse(d.Absent)
+	slices.Reverse(d.Covered)
 }
 
-// findComing sets Coming to the first school days among days, and Covered to the days that it skips because the caller
-// already has leave. isOwn is whether the person is the caller.
-func (d *LeaveDays) findComing(days attendance.DayRange, isOwn bool) {
+// findComing sets Coming to the first school days among days.
+func (d *LeaveDays) findComing(s *access.Scope, days attendance.DayRange) {
 	for day := days.Since; days.Has(day) && len(d.Coming) < maxComingDays; day++ {
-		if len(d.person.Facts.Timetable(day)) == 0 || !d.mayEnter(day) {
-			continue
+		if len(d.person.Facts.Timetable(day)) > 0 && d.mayEnter(day) {
+			d.Coming = d.offer(s, d.Coming, day)
 		}
-		if isOwn && d.person.hasWholeDayLeave(day) {
-			d.Covered = append(d.Covered, day)
-			continue
-		}
-		d.Coming = append(d.Coming, day)
 	}
+}
+
+// offer returns offered with a day appended. If that day already has leave, it is appended to Covered instead.
+func (d *LeaveDays) offer(s *access.Scope, offered []attendance.Day, day attendance.Day) []attendance.Day {
+	cover := d.person.CoverOn(s, day)
+	if cover.Code == 0 {
+		return append(offered, day)
+	}
+	d.Covered = append(d.Covered, cover)
+	return offered
 }
 
 // HasTwoSessions reports whether the person has two sessions on a day.
@@ -137,17 +138,6 @@ func (d LeaveDays) withNote(code attendance.Code, reason attendance.NoteReason) 
 	}
 	p.Facts.Entered = append(slices.Clone(p.Facts.Entered), attendance.Fact{Seq: d.nextSeq, Content: note})
 	return p
-}
-
-// hasWholeDayLeave reports whether the person has requested or approved leave for all of a day.
-func (p Person) hasWholeDayLeave(day attendance.Day) bool {
-	return slices.ContainsFunc(p.Facts.Entered, func(f attendance.Fact) bool {
-		n, _ := f.Content.(attendance.Note)
-		isLive := n.State == attendance.Requested || n.State == attendance.Approved
-		// A note with the code Late only explains a late arrival. Session is 0 if a note covers all sessions of the
-		// day.
-		return isLive && n.Code != attendance.Late && n.Days().Has(day) && n.Session == 0 && !n.HasHours()
-	})
 }
 
 // mayMiss reports whether a work day is not over, and the person has not come.

@@ -105,6 +105,9 @@ func TestLateLetterChangesOnlyItsDayOnEveryRoute(t *testing.T) {
 		value[bool](p, fmt.Sprintf(`(document.querySelector('main a[href^="/people/%d/days/"]').click(), true)`, pupil))
 		p.clickWhenLoaded("#enter-sick")
 		p.clickWhenLoaded(fmt.Sprintf("[for=on-%s]", yesterday.Format(time.DateOnly)))
+		// Today stays ticked if it was preselected, so the teacher unticks it.
+		value[bool](p, fmt.Sprintf(`(document.querySelector('[name^="on."]:checked:not(#on-%s)')?.click(), true)`,
+			yesterday.Format(time.DateOnly)))
 		p.awaitText(".leavesheet .main", "Save: sick "+yesterday.Format("2 Jan"))
 		p.await("document.querySelector('[data-notice]').hidden")
 		p.click(".leavesheet .main")
@@ -123,7 +126,8 @@ func TestLateLetterChangesOnlyItsDayOnEveryRoute(t *testing.T) {
 	p.clickWhenLoaded("#enter-excused")
 	p.clickWhenLoaded(fmt.Sprintf("[for=on-%s]", c.days[1].Format(time.DateOnly)))
 	p.click("[for=other-dates]")
-	value[bool](p, fmt.Sprintf(`(first.value = %q, first.dispatchEvent(new Event("input", {bubbles: true})))`,
+	// The proposed first day, which is yesterday, follows an earlier last day.
+	value[bool](p, fmt.Sprintf(`(last.value = %q, last.dispatchEvent(new Event("input", {bubbles: true})))`,
 		c.days[2].Format(time.DateOnly)))
 	p.awaitText(".leavesheet .main", "Save: leave "+c.days[2].Format("2 Jan"))
 	p.awaitText("[data-notice]", "already marked present, and will become leave")

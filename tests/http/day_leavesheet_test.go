@@ -59,7 +59,7 @@ func TestSheetOffersTheLastAbsencesThatTheUserMayChange(t *testing.T) {
 	wantTiles(t, s.page(teacherID, anisMonday+"?leave=sick"), "11-16 11-17 11-18 11-19 11-23 11-24")
 }
 
-func TestSheetStoresOneNoteForEachRunOnce(t *testing.T) {
+func TestSheetStoresOneNoteForTheTickedDaysOnce(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.callRolls(1, "2026-11-16", "2026-11-20", aniID)
@@ -68,7 +68,7 @@ func TestSheetStoresOneNoteForEachRunOnce(t *testing.T) {
 		saved := s.follow(teacherID, s.form(teacherID, anisMonday+"/notes", form, http.StatusSeeOther))
 		wantParts(t, string(saved.body), "Ani · Sakit · Selasa, 17 November 2026; 19 Nov 2026 – 20 Nov 2026")
 	}
-	s.wantCount("notes", 2)
+	s.wantCount("notes", 1)
 	s.wantAni("2026-11-17", "sick")
 	s.wantAni("2026-11-18", "absent")
 	s.wantAni("2026-11-20", "sick")
@@ -105,7 +105,7 @@ func TestQuestionAboutAClosedMonthOmitsTheUnusedDates(t *testing.T) {
 	form := tiles("sick", "2026-11-17", "2026-11-19") + "&first=2026-12-03&text=surat"
 	asked := s.confirm(adminID, anisMonday+"/notes", form)
 	wantNone(t, asked, "3 December", "3 Desember")
-	s.wantCount("notes", 2)
+	s.wantCount("notes", 1)
 
 	// A correction overrules a wrong note of a closed month.
 	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-17","code":"present","reason":"keliru"}`)
@@ -153,7 +153,7 @@ func TestGuardianSendsALateLetterForSeveralRuns(t *testing.T) {
 	for range 2 {
 		mother.post(report, tiles("sick", "2026-11-17", "2026-11-19")+"&key="+key1, http.StatusOK)
 	}
-	s.wantCount("notes", 2)
+	s.wantCount("notes", 1)
 	wantTiles(t, mother.open(report, http.StatusOK), "11-16 11-18 [11-23] 11-24")
 }
 

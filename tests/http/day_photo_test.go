@@ -128,7 +128,7 @@ func TestHomeAndHealthReportFullPhotoStorage(t *testing.T) {
 func TestParentAddsAPhotoWithoutJavaScriptAndTheTeacherSeesIt(t *testing.T) {
 	t.Parallel()
 	s, mother := newFamily(t)
-	mother.open(anisPage+"/report", http.StatusOK, "Encrypted backups keep it for up to a year")
+	wantAbsent(t, mother.open(anisPage+"/report", http.StatusOK, "Optional."), "backups", "30 days")
 	wantParts(t, mother.post(anisPage+"/report", tiles("sick", monday), http.StatusOK), `href="`+mothersPhoto+`"`)
 	wantParts(t, mother.open(mothersPhoto, http.StatusOK, "Send the photo"), `name="photo" required`)
 
@@ -155,15 +155,15 @@ func TestParentAddsAPhotoWithoutJavaScriptAndTheTeacherSeesIt(t *testing.T) {
 	mother.post(mothersPhoto+"/remove", "key="+key1, http.StatusOK, "The photo was removed.", "Send the photo")
 }
 
-func TestReceiptOffersThePhotoForTheLastNote(t *testing.T) {
+func TestReceiptOffersThePhotoForItsNote(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	form := tiles("sick", "2026-11-19", monday) + "&return=/groups/1"
 	saved := s.follow(teacherID, s.form(teacherID, anisMonday+"/notes", form, http.StatusSeeOther))
-	wantParts(t, string(saved.body), `href="/notes/2/photo"`)
+	wantParts(t, string(saved.body), `href="/notes/1/photo"`)
 
 	saved = s.follow(teacherID, s.form(teacherID, "/history", tiles("sick", tuesday), http.StatusSeeOther))
-	wantParts(t, string(saved.body), `href="/notes/3/photo"`)
+	wantParts(t, string(saved.body), `href="/notes/2/photo"`)
 	wantAbsent(t, s.page(teacherID, "/history?did=requested&photo=//evil.example/notes/1/photo"), "evil.example")
 }
 

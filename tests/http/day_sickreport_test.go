@@ -26,7 +26,7 @@ func TestStaffReportSickInTwoTaps(t *testing.T) {
 			sent := s.form(who, "/history", tiles("sick", monday), http.StatusSeeOther)
 			s.wantWords(who, sent.Header.Get("Location"), "Request sent.", "Sick leave waiting for")
 
-			s.wantWords(who, sickReport, "already reported sick or requested leave for Monday")
+			s.wantWords(who, sickReport, "Already entered: Sick", "23 Nov 2026 (awaiting a decision)")
 			s.wantSickDay(who, tuesday)
 		}
 		s.wantWords(principalID, "/dashboard", "reported sick today")

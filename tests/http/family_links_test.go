@@ -301,7 +301,7 @@ func TestGuardianSeesOneChildAndNoInternalText(t *testing.T) {
 	wantNone(t, strings.Replace(page, `<script type="module" src="/assets/family`, "", 1), "<script")
 	wantParts(t, page, `href="tel:0266531001"`, "date=2026-10-31")
 	for _, target := range regexp.MustCompile(`(?:href|action)="([^"]*)"`).FindAllStringSubmatch(page, -1) {
-		if !regexp.MustCompile(`^(/family$|/family/3\b|/assets/|tel:)`).MatchString(target[1]) {
+		if !regexp.MustCompile(`^(/family$|/family/3\b|/assets/|tel:|https://wa\.me/\?text=)`).MatchString(target[1]) {
 			t.Errorf("the page leads to %s", target[1])
 		}
 	}
@@ -485,7 +485,8 @@ func TestRequestsOfGuardiansAreBounded(t *testing.T) {
 
 	for id := 1; id <= 20; id++ {
 		s.clock.Advance(4 * time.Second)
-		mother.post(anisReport, tiles("excused", fmt.Sprintf("2026-12-%02d", id)), http.StatusOK)
+		schoolDay := mustDay(t, "2026-11-30") + attendance.Day(id+id/6) // This skips the Sundays.
+		mother.post(anisReport, tiles("excused", schoolDay.String()), http.StatusOK)
 		if id == 5 {
 			mother.post(anisReport, tiles("sick", monday), http.StatusConflict, "too many requests")
 		}

@@ -23,8 +23,9 @@ const texts = new Texts(form.dataset["texts"] ?? "");
 const overruled = JSON.parse(form.dataset["overruled"] ?? "") as Record<string, Overruled[] | null>;
 const today = form.dataset["today"] ?? "";
 const isRequest = form.hasAttribute("data-request");
-// guess is the checkbox of the day that the server has preselected.
-let guess = form.querySelector<HTMLInputElement>("[data-guess]");
+const firstField = form.querySelector<HTMLInputElement>("#first");
+// proposedFirst is the first day that the server has filled in. It is "" once the user has changed that field.
+let proposedFirst = firstField?.defaultValue ?? "";
 
 const valueOf = (name: string): string => String(new FormData(form).get(name) ?? "").trim();
 const wordFor = (kind: string): string => texts.get(`leaveword.${kind}`);
@@ -66,16 +67,20 @@ function showNotice(sessions: Overruled[], kind: string): void {
   notice.append(...sentence.split("|").map((text, i) => (i % 2 ? Object.assign(document.createElement("strong"), { textContent: text }) : text)));
 }
 
-/**
- * choose lets the user pick either day tiles or other dates, never both. The first choice replaces the preselected day.
- */
+/** choose lets the user pick either day tiles or other dates, never both. */
 function choose(box: HTMLInputElement): void {
   if (box !== otherDates && !tiles.includes(box)) return;
   if (box.checked) {
-    for (const other of box === otherDates ? tiles : [otherDates, guess]) if (other && other !== box) other.checked = false;
+    for (const other of box === otherDates ? tiles : [otherDates]) if (other) other.checked = false;
   }
-  guess = null;
   enableDates();
+}
+
+/** followLast keeps the proposed first day from lying after the last day that the user enters. */
+function followLast(field: HTMLInputElement): void {
+  if (field === firstField) proposedFirst = "";
+  if (field.name !== "last" || !firstField || !proposedFirst) return;
+  firstField.value = field.value && field.value < proposedFirst ? field.value : proposedFirst;
 }
 
 /** enableDates keeps a hidden date that is out of range from blocking the form. */
@@ -87,10 +92,13 @@ form.addEventListener("change", ({ target }) => {
   choose(target as HTMLInputElement);
   describe();
 });
-form.addEventListener("input", describe);
+form.addEventListener("input", ({ target }) => {
+  followLast(target as HTMLInputElement);
+  describe();
+});
 keepDraft(form);
-// A draft with other days has already replaced the preselected day.
-if (tiles.some((tile) => tile.checked !== tile.defaultChecked)) guess = null;
+// A draft, or a form that the server has refused, contains the user's own first day.
+if (firstField?.value !== proposedFirst || form.hasAttribute("data-sent")) proposedFirst = "";
 for (const close of document.querySelectorAll(".scrim, .leavesheet > .lead a")) close.addEventListener("click", dropDraft);
 enableDates();
 describe();

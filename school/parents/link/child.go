@@ -88,6 +88,11 @@ func (c Child) Verdict(day attendance.Day) attendance.Verdict {
 	return c.person.Verdict(day)
 }
 
+// CoverOn returns the leave that covers one of c.Days.
+func (c Child) CoverOn(s *access.Scope, day attendance.Day) register.Cover {
+	return c.person.CoverOn(s, day)
+}
+
 // Totals returns the totals of some of the child's Days.
 func (c Child) Totals(days attendance.DayRange) (t attendance.Totals) {
 	for day := days.Since; day < days.Until; day++ {

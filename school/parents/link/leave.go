@@ -5,14 +5,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -40,6 +39,7 @@ var (
 // Leave contains the details of a guardian's leave request.
 type Leave struct {
 	attendance.Dates
+	Gaps attendance.Gaps
 	Code attendance.Code // Sick or Excused
 	Text string
 
@@ -57,79 +57,69 @@ func FirstDays(s *access.Scope) (attendance.Dates, error) {
 	return attendance.Dates{First: first, Last: today + MaxDaysAhead}, nil
 }
 
-// check validates a leave that must begin on one of the allowed days.
-func (l Leave) check(allowed attendance.Dates) error {
-	switch {
-	case l.Code != attendance.Sick && l.Code != attendance.Excused:
+// checkLeave validates a request. Each run of its days must begin on one of the allowed days.
+func checkLeave(n attendance.Note, allowed attendance.Dates) error {
+	if n.Code != attendance.Sick && n.Code != attendance.Excused {
 		return invalid.New("code", invalid.Choice, "sick, excused")
-	case !allowed.Days().Has(l.First):
-		return invalid.New("first", invalid.Range, allowed.First, allowed.Last)
-	case l.Last < l.First || l.Days().Len() > MaxLeaveDays:
-		return invalid.New("last", invalid.Range, l.First, l.First+MaxLeaveDays-1)
-	}
-	return attendance.CheckText("text", l.Text, attendance.MaxText)
-}
-
-// RequestLeave sends the requests of a guardian to the child's teachers; package notices confirms them to the
-// guardians' numbers. A repetition has no effect, under the same key or while the same request is open.
-//
-// A refusal stores none of the requests. If the cluster fails between two of them, the problem has the code
-// partly_done, and a retry under the same key stores the others.
-func RequestLeave(ctx context.Context, c *access.Caller, key string, leaves ...Leave) error {
-	var missing map[int]attendance.Note
-	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		missing, err = missingRequests(s, c, key, leaves)
-		return err
-	}); err != nil {
-		return err
 	}
 
-	for _, i := range slices.Sorted(maps.Keys(missing)) {
-		if _, err := c.Change(ctx, facts.RunKey(key, i), attendance.PutFact{Content: missing[i]}); err != nil {
-			return facts.RunError(key, i, err)
+	days := 0
+	for _, run := range n.Runs().With(n.First.Only()) {
+		if !allowed.Days().Has(run.Since) {
+			return invalid.New("first", invalid.Range, allowed.First, allowed.Last)
 		}
+		days += run.Len()
 	}
-	return nil
+	if n.Last < n.First || days > MaxLeaveDays {
+		return invalid.New("last", invalid.Range, n.First, n.First+MaxLeaveDays-1)
+	}
+	return attendance.CheckText("text", n.Text, attendance.MaxText)
 }
 
-// missingRequests validates leaves, and returns the notes that must still be stored, by index in leaves. It omits
-// retries, and requests that are already open.
-func missingRequests(s *access.Scope, c *access.Caller, key string, leaves []Leave) (map[int]attendance.Note, error) {
+// RequestLeave sends the request of a guardian to the child's teachers; package notices confirms it to the guardians'
+// numbers. A repetition has no effect, under the same key or while the same request is open. The request must pass
+// [register.CheckLeave], which receives confirmed.
+func RequestLeave(ctx context.Context, c *access.Caller, key string, l Leave, confirmed string) error {
+	note := attendance.Note{
+		UserID: c.Child, Dates: l.Dates, Gaps: l.Gaps, Code: l.Code, Text: l.Text, State: attendance.Requested,
+		From: l.From, Until: l.Until, Continuous: l.Continuous, ByGuardian: true,
+		Announced: true, // The guardians get a confirmation message.
+	}
+	var isRepeated bool
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		isRepeated, err = checkRequest(s, c, key, note)
+		if err != nil || isRepeated {
+			return err
+		}
+		return register.CheckLeave(s, note, confirmed)
+	})
+	if err != nil || isRepeated {
+		return err
+	}
+
+	_, err = c.Change(ctx, key, attendance.PutFact{Content: note})
+	return err
+}
+
+// checkRequest checks a request against the limits, and reports whether it is a retry or is already open.
+func checkRequest(s *access.Scope, c *access.Caller, key string, note attendance.Note) (isRepeated bool, err error) {
+	isRepeated, err = isAnswered(s, c, key, note)
+	if err != nil || isRepeated {
+		return isRepeated, err
+	}
+
 	allowed, err := FirstDays(s)
 	if err != nil {
-		return nil, err
+		return false, err
+	}
+	if err := checkLeave(note, allowed); err != nil {
+		return false, err
 	}
 	recent, err := requestsOf(s, allowed.First.Onwards())
 	if err != nil {
-		return nil, err
+		return false, err
 	}
-
-	missing := make(map[int]attendance.Note)
-	for i, l := range leaves {
-		note := attendance.Note{
-			UserID: c.Child, Dates: l.Dates, Code: l.Code, Text: l.Text, State: attendance.Requested, ByGuardian: true,
-			From: l.From, Until: l.Until, Continuous: l.Continuous,
-			Announced: true, // The guardians get a confirmation message.
-		}
-		isRepeated, err := isAnswered(s, c, facts.RunKey(key, i), note)
-		if err != nil {
-			return nil, err
-		}
-		if isRepeated {
-			continue
-		}
-		if err := l.check(allowed); err != nil {
-			return nil, err
-		}
-		isOpen, err := checkRoom(recent, note)
-		if err != nil {
-			return nil, err
-		}
-		if !isOpen {
-			missing[i], recent = note, append(recent, Request{Note: note})
-		}
-	}
-	return missing, nil
+	return checkRoom(recent, note)
 }
 
 // isAnswered reports whether a request was already processed under an idempotency key, and returns its problem if it
@@ -196,11 +186,6 @@ type Request struct {
 	ID, Seq uint64
 	attendance.Note
 	Changed attendance.Millis // time of the last change; 0 if its event is pruned
-}
-
-// Covers reports whether the request is for the whole of a day, and is open or approved.
-func (r Request) Covers(day attendance.Day) bool {
-	return r.Days().Has(day) && !r.HasHours() && (r.State == attendance.Requested || r.State == attendance.Approved)
 }
 
 // requestsOf returns the requests of the viewer's guardians that overlap days, the newest first.

@@ -1,6 +1,7 @@
 package notices
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -39,6 +40,19 @@ func (s *school) wantFailedConfirmation(request uint64, want bool) {
 		}
 		return err
 	}))
+}
+
+func TestRequestWithAGapIsConfirmedOnceWithItsDays(t *testing.T) {
+	s := newSchool(t)
+	n := attendance.Note{
+		UserID: 1, Code: attendance.Sick, State: attendance.Requested, ByGuardian: true, Announced: true,
+	}
+	n.Dates, n.Gaps = attendance.DatesOf(s.monday, s.monday+2)
+	s.Put(n)
+	s.runUntil("06:01")
+
+	wednesday := (s.monday + 2).Time().Format("Monday, 2 January 2006")
+	s.wantTaken(strings.Replace(s.confirmation(), " has come", "; "+wednesday+" has come", 1))
 }
 
 func TestRequestIsConfirmedToEachNumberOnce(t *testing.T) {

@@ -3,6 +3,7 @@ package notices
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/gateway"
@@ -38,10 +39,15 @@ func (p phrasebook) status(code attendance.Code) string {
 
 // request returns the kind of leave that a request asks for, and its days.
 func (p phrasebook) request(n attendance.Note) (leave, days string) {
-	days = p.date(n.First)
-	if n.Last != n.First {
-		days += " – " + p.date(n.Last)
+	var runs []string
+	for _, run := range n.Runs() {
+		text := p.date(run.Since)
+		if run.Len() > 1 {
+			text += " – " + p.date(run.Until-1)
+		}
+		runs = append(runs, text)
 	}
+	days = strings.Join(runs, "; ")
 	// The leave covers only some hours of each day.
 	if n.HasHours() && !n.Continuous {
 		days = p.Text("message.some_hours", days)

@@ -56,12 +56,19 @@ func notesOf(s *access.Scope, row recap.Row, days attendance.DayRange) (notes []
 	isInGroup := func(day attendance.Letters) bool { return day != attendance.Letters{} }
 	for _, f := range stored {
 		n, isNote := facts.Shown(s, f).Content.(attendance.Note)
-		shared := n.Days().Within(days)
-		if !isNote || shared.IsEmpty() || n.State == attendance.Withdrawn || !facts.Sees(s, f) {
+		if !isNote || n.State == attendance.Withdrawn || !facts.Sees(s, f) {
 			continue
 		}
-		if slices.ContainsFunc(row.Days[shared.Since-days.Since:shared.Until-days.Since], isInGroup) {
-			notes = append(notes, NoteRow{Note: n, Person: row.User})
+		// A note with gaps gets a row for each run of its days.
+		for _, run := range n.Runs() {
+			shared := run.Within(days)
+			if shared.IsEmpty() {
+				continue
+			}
+			if slices.ContainsFunc(row.Days[shared.Since-days.Since:shared.Until-days.Since], isInGroup) {
+				n.Dates = attendance.Dates{First: run.Since, Last: run.Until - 1}
+				notes = append(notes, NoteRow{Note: n, Person: row.User})
+			}
 		}
 	}
 	slices.SortStableFunc(notes, func(a, b NoteRow) int { return cmp.Compare(a.First, b.First) })

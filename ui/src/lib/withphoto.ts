@@ -15,7 +15,7 @@ export function sendWithPhoto(form: HTMLFormElement, root: HTMLElement): void {
     button.textContent = picker.photo ? picker.texts.get("photo.js.again") : picker.texts.get("photo.js.skip");
   }
 
-  /** sendNote returns the receipt. After a refusal it shows the reasons here, so that the photo stays chosen. */
+  /** sendNote returns the receipt. After a refusal or a question it shows that here, so that the photo stays chosen. */
   async function sendNote(): Promise<URL | undefined> {
     const fields = new URLSearchParams([...new FormData(form)].map(([name, value]) => [name, String(value)]));
     const reply = await post(form.getAttribute("action") ?? "", fields);
@@ -28,9 +28,13 @@ export function sendWithPhoto(form: HTMLFormElement, root: HTMLElement): void {
   function showRefusal({ page }: Reply): void {
     const key = page.querySelector<HTMLInputElement>('.leavesheet [name="key"]');
     const reasons = [...page.querySelectorAll(".leavesheet .problem, .leavesheet .wrong")].map((e) => e.textContent?.trim());
-    if (!key || reasons.length === 0) return form.submit(); // The server has another page, such as a question or the sign-in.
+    const question = page.querySelector("#leave-overlap");
+    if (!key || (reasons.length === 0 && !question)) return form.submit(); // The server has another page, such as the sign-in.
     // The next attempt uses the idempotency key from the server's reply.
     (form.elements.namedItem("key") as HTMLInputElement).value = key.value;
+    form.querySelector("#leave-overlap")?.remove();
+    if (question) button.before(question);
+    question?.querySelector("input")?.focus();
     picker.say(reasons.join(" "), true);
   }
 
