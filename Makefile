@@ -28,7 +28,7 @@ help-all:
 
 .PHONY: demo
 demo: build ## Common: start three nodes and a sample school on this machine (DEMO: arguments)
-	@echo "Starting three nodes with a sample school."
+	@echo "Starting hadir with a sample school."
 	@bin/hadir demo --full $(DEMO)
 
 .PHONY: build
