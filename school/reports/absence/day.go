@@ -18,14 +18,17 @@ type Day struct {
 	School  string
 	IsWhole bool    // the caller sees all pupils on that day
 	Classes []Class // every class that the caller may see, even if it has no absentee
-	Totals  attendance.Totals
+
+	// Known counts the pupils whose attendance is known, and Missed those of them who are listed, by attendance code.
+	Known  int
+	Missed map[attendance.Code]int
 }
 
-// Class is the part of a [Day] about one class.
+// Class is the part of a [Day] about one class. A pupil counts in at most one of its fields.
 type Class struct {
 	Name      string
 	Absentees []recap.Row // sorted by name; Row.Days contains only this day
-	Unknown   int         // number of pupils whose attendance was not taken
+	Unknown   int         // number of pupils whose attendance was not taken in a session
 	Awaited   int         // number of pupils who may still arrive
 }
 
@@ -38,14 +41,14 @@ func ReadDay(ctx context.Context, s *access.Scope, day attendance.Day) (Day, err
 	}
 
 	d := Day{Day: day, School: s.Params().School, IsWhole: s.ToSeeRecaps(day.Only()).AllPupils()}
+	d.Missed = make(map[attendance.Code]int)
 	isCounted := make(map[uint64]bool) // A pupil who is in two classes counts only in the first.
 	for _, sheet := range recap.SchoolOf(sheets).Classes {
 		class := Class{Name: sheet.Name}
 		for _, row := range sheet.Rows {
 			if !isCounted[row.ID] && recap.IsSchoolDay(row.Days[0]) {
 				isCounted[row.ID] = true
-				class.add(row)
-				d.Totals.Add(row.Days...)
+				d.add(&class, row)
 			}
 		}
 		d.Classes = append(d.Classes, class)
@@ -53,16 +56,25 @@ func ReadDay(ctx context.Context, s *access.Scope, day attendance.Day) (Day, err
 	return d, nil
 }
 
-func (c *Class) add(row recap.Row) {
-	if row.Totals.Absences() > 0 {
-		c.Absentees = append(c.Absentees, row)
+// add counts a pupil once, whatever the number of her sessions. A pupil who has missed two sessions for different
+// reasons counts as absent rather than excused, and as excused rather than sick.
+func (d *Day) add(c *Class, row recap.Row) {
+	for _, code := range []attendance.Code{attendance.Absent, attendance.Excused, attendance.Sick} {
+		if row.Rated[code] > 0 {
+			c.Absentees = append(c.Absentees, row)
+			d.Missed[code]++
+			d.Known++
+			return
+		}
 	}
-	codes := row.Days[0].Codes()
-	if slices.Contains(codes, attendance.Unknown) {
+
+	switch {
+	case row.Rated[attendance.Unknown] > 0:
 		c.Unknown++
-	}
-	if slices.Contains(codes, attendance.NotYet) {
+	case row.Rated.SchoolDays() == 0:
 		c.Awaited++
+	default:
+		d.Known++
 	}
 }
 
@@ -99,15 +111,14 @@ func (d Day) Table(classes []Class, l sheet.Language) sheet.Table {
 // notes returns the lines below the table. They state the totals, and name the classes whose list may be incomplete
 // because attendance was not taken or pupils may still arrive.
 func (d Day) notes(l sheet.Language) []string {
-	days := func(code attendance.Code) string { return l.Decimal(d.Totals[code].Days()) }
 	unknown := d.classesWith(func(c Class) int { return c.Unknown })
 	awaited := d.classesWith(func(c Class) int { return c.Awaited })
-	if d.Totals.SchoolDays() == 0 && unknown == "" && awaited == "" {
+	if d.Known == 0 && unknown == "" && awaited == "" {
 		return []string{l.Text("absence.no_school")}
 	}
 
-	notes := []string{l.Text("absence.totals", days(attendance.Sick), days(attendance.Excused),
-		days(attendance.Absent), l.Decimal(d.Totals.SchoolDays().Days()))}
+	sick, excused, absent := d.Missed[attendance.Sick], d.Missed[attendance.Excused], d.Missed[attendance.Absent]
+	notes := []string{l.Text("absence.totals", sick, excused, absent, d.Known)}
 	if unknown != "" {
 		notes = append(notes, l.Text("absence.unknown", unknown))
 	}
