@@ -32,11 +32,11 @@ func readsByName(q *input.Query, view recap.View) bool {
 }
 
 // uiDigest returns the totals of a sheet, and of each person.
-func uiDigest(s recap.Sheet, labels sheetNames, byName bool, lang ui.Lang) *ui.Digest {
+func uiDigest(s recap.Sheet, byName bool, lang ui.Lang) *ui.Digest {
 	rows, otherOrder := slices.Clone(s.Rows), sortByMissed
 	if !byName {
 		// Sort by the share of missed days, in millionths to avoid ties. A report card sorts by their number.
-		missed := func(row recap.Row) int { return row.Totals.Rate(1_000_000) }
+		missed := func(row recap.Row) int { return row.Rated.Rate(1_000_000) }
 		if s.View == recap.ReportCard {
 			missed = func(row recap.Row) int { return int(row.Totals.Absences()) }
 		}
@@ -49,38 +49,38 @@ func uiDigest(s recap.Sheet, labels sheetNames, byName bool, lang ui.Lang) *ui.D
 	reorder := recapOf(s.Selection, "sort", otherOrder, "letters", "true")
 	d := &ui.Digest{SheetSummary: uiSummary(s, lang), ByName: byName, Reorder: reorder, Later: s.LaterNote(lang)}
 	for _, row := range rows {
-		row.Name = cmp.Or(labels[row.ID], row.Name)
-		link := ui.Link{Name: rowName(s, row, lang), Href: dayOf(row.ID, row.First)}
-		d.Rows = append(d.Rows, uiTotals(s.View, link, row.Totals, lang))
+		link := ui.Link{Name: s.Marked(cmp.Or(row.Label, row.Name), row, lang), Href: dayOf(row.ID, row.First)}
+		d.Rows = append(d.Rows, uiTotals(s.View, link, row.Tally, lang))
 	}
 	return d
 }
 
-// uiTotals returns the totals that a view shows. A report card shows only missed days, because it may include totals
-// from before the school used hadir, which do not say how many days a pupil attended.
-func uiTotals(view recap.View, link ui.Link, t attendance.Totals, lang ui.Lang) ui.Attendance {
+// uiTotals returns the totals that a view shows. A report card shows only missed days.
+func uiTotals(view recap.View, link ui.Link, t recap.Tally, lang ui.Lang) ui.Attendance {
 	if view != recap.ReportCard {
 		return uiAttendance(link, t, lang)
 	}
-	return ui.Attendance{Link: link, Totals: []ui.Miss{
-		uiMiss(t, attendance.Sick, lang), uiMiss(t, attendance.Excused, lang), uiMiss(t, attendance.Absent, lang),
-	}}
+	return ui.Attendance{Link: link, Totals: uiShown(t, lang, attendance.Sick, attendance.Excused, attendance.Absent)}
 }
 
-// uiAttendance returns totals as the printed sheet shows them: "on duty" (away on school business) counts as "present".
-func uiAttendance(link ui.Link, t attendance.Totals, lang ui.Lang) ui.Attendance {
+// uiAttendance returns totals as the printed sheet shows them.
+func uiAttendance(link ui.Link, t recap.Tally, lang ui.Lang) ui.Attendance {
 	a := ui.Attendance{Link: link}
-	if t.SchoolDays() > 0 {
-		a.Percent = strconv.Itoa(recap.AttendedShare(t, 100))
+	if percent, isKnown := t.Attended(100); isKnown {
+		a.Percent = strconv.Itoa(percent)
 	}
-
-	t[attendance.Present] += t[attendance.OnDuty]
-	for _, code := range []attendance.Code{
-		attendance.Present, attendance.Late, attendance.Sick, attendance.Excused, attendance.Absent,
-	} {
-		a.Totals = append(a.Totals, uiMiss(t, code, lang))
-	}
+	a.Totals = uiShown(t, lang,
+		attendance.Present, attendance.Late, attendance.Sick, attendance.Excused, attendance.Absent)
 	return a
+}
+
+// uiShown returns the days that a printed sheet shows for some attendance codes.
+func uiShown(t recap.Tally, lang ui.Lang, codes ...attendance.Code) (all []ui.Miss) {
+	for _, code := range codes {
+		days := t.Shown(code)
+		all = append(all, ui.Miss{Code: ui.Code(code.String()), Days: lang.Decimal(days.Days()), None: days == 0})
+	}
+	return all
 }
 
 // openRollOf returns the URL of the latest missing roll call on a sheet. It returns "" if no roll call is missing, the

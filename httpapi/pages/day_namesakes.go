@@ -1,12 +1,8 @@
 package pages
 
 import (
-	"slices"
-
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/teaching"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -64,41 +60,4 @@ func listNamesOf(tx *access.Scope) func(uint64) (string, error) {
 		}
 		return tx.NameInSchool(id, name), nil
 	}
-}
-
-// sheetNames contains the labelled names of the pupils who have a namesake on their sheet, by id.
-type sheetNames map[uint64]string
-
-// readSheetNames labels the pupils who share a name on one of the sheets. A sheet is a group's attendance report.
-func readSheetNames(tx *access.Scope, sheets []recap.Sheet) sheetNames {
-	all := make(sheetNames)
-	for _, s := range sheets {
-		first := make(map[string]attendance.User, len(s.Rows))
-		for _, row := range s.Rows {
-			key := names.Key(row.Name)
-			other, isRepeated := first[key]
-			if !isRepeated {
-				first[key] = row.User
-				continue
-			}
-			all[other.ID], all[row.ID] = tx.NameInSchool(other.ID, other.Name), tx.NameInSchool(row.ID, row.Name)
-		}
-	}
-	return all
-}
-
-// onPaper returns a sheet with labels in the rows that show no number. A closed sheet stays as it was signed.
-func (all sheetNames) onPaper(s recap.Sheet) recap.Sheet {
-	if len(all) == 0 || s.Revision != 0 {
-		return s
-	}
-	s.Rows = slices.Clone(s.Rows)
-	for i, row := range s.Rows {
-		// A report card shows only the national number (NISN). Other views also show the school number (NIS).
-		showsNumber := row.NISN != "" || (row.NIS != "" && s.View != recap.ReportCard)
-		if name, ok := all[row.ID]; ok && !showsNumber {
-			s.Rows[i].Name = name
-		}
-	}
-	return s
 }

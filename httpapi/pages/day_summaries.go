@@ -40,7 +40,7 @@ func progressOfReport(err error) *ui.Progress {
 func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 	sel := recap.Selection{GroupID: s.GroupID, Days: s.Days, View: s.View}
 	row := ui.SheetSummary{
-		Attendance: uiTotals(s.View, ui.Link{Name: s.Name, Href: recapOf(sel)}, s.Totals, lang), ID: s.GroupID,
+		Attendance: uiTotals(s.View, ui.Link{Name: s.Name, Href: recapOf(sel)}, s.Tally, lang), ID: s.GroupID,
 		People: len(s.Rows), Revisions: len(s.Revisions), Changed: s.HasChanged(), NotTaken: s.NotTaken.Dates(lang),
 		IsClass: !s.IsOfStaff(),
 	}
@@ -54,19 +54,6 @@ func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 		row.Figures = recapOf(sel, "start", id) + "#group-" + id
 	}
 	return row
-}
-
-// rowName returns the name for a report's row, with the date on which the person left the group. The report of a single
-// month omits the date, because its cells show it.
-func rowName(s recap.Sheet, row recap.Row, lang ui.Lang) string {
-	switch {
-	case row.LastDay == 0 || s.Days == s.Days.Since.Month():
-		return row.Name
-	case row.HasMoved:
-		return lang.Text("sheet.moved", row.Name, lang.Date((row.LastDay + 1).Time()))
-	default:
-		return lang.Text("sheet.left", row.Name, lang.Date(row.LastDay.Time()))
-	}
 }
 
 // uiRiskPupil returns a pupil's row in the list of pupils at risk. If the pupil has reached a limit and is still at the

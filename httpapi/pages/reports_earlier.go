@@ -168,10 +168,10 @@ func deleteEarlierTotals(r *request, in *form, _ *ui.EarlierTotals) (next, error
 	return deleted, f.Delete(r.Context(), r.Caller, in.keyFor("delete"))
 }
 
-// readEarlierNotice returns what a report card says about earlier totals, with a link to their form.
+// readEarlierNotice returns what a sheet says about earlier totals. A report card also links to their form.
 func readEarlierNotice(tx *access.Scope, s recap.Sheet, lang ui.Lang) (ui.EarlierNotice, error) {
 	if s.View != recap.ReportCard {
-		return ui.EarlierNotice{}, nil
+		return ui.EarlierNotice{Included: s.EarlierNote(lang)}, nil
 	}
 	notice := ui.EarlierNotice{Later: s.LaterNote(lang), Included: s.EarlierNote(lang)}
 	// Link the form only for an existing class and a whole semester.

@@ -51,6 +51,25 @@ type singleSheet struct {
 	days     attendance.DayRange
 	class    string // CSS class
 	filename string // without the extension
+	empty    string // the sentence that replaces a nil table
+}
+
+// read calls the source, and explains why it has no table.
+func (source sheetSource) read(r *request, tx *access.Scope, page *ui.SingleSheet) (singleSheet, error) {
+	s, err := source(r, tx, page)
+	if err != nil || s.table != nil {
+		return s, err
+	}
+	key, lang := "papers.empty", langOf(r.Request)
+	if tx.ToSeeRecaps(s.days).AllPupils() {
+		key = "papers.no_school"
+	}
+	period := recap.PeriodName(s.days, lang)
+	if page != nil {
+		period = page.Period
+	}
+	s.empty = lang.Text(key, period)
+	return s, nil
 }
 
 // show fills a sheet's page. It warns if this node may lack check-ins on the sheet's days.
@@ -61,14 +80,14 @@ func (source sheetSource) show(r *request, d *ui.SingleSheet) error {
 	var s singleSheet
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
 		d.Now = siteZone(tx.Params().Zone).local(attendance.MillisOf(r.Began))
-		s, err = source(r, tx, d)
+		s, err = source.read(r, tx, d)
 		return err
 	})
 	if err != nil {
 		return err
 	}
 
-	r.days = s.days
+	r.days, d.Empty = s.days, s.empty
 	d.Stale, d.AsOf = fresh.Stale, fresh.AsOf.In(d.Now.Location())
 	d.Warning = recap.Warning(missing.On(s.days), lang)
 	if s.table != nil {
@@ -84,13 +103,13 @@ func (source sheetSource) open(r *request) (attachment, error) {
 	lang, missing := langOf(r.Request), r.Incomplete()
 	var s singleSheet
 	if err := r.readState(func(tx *access.Scope) (err error) {
-		s, err = source(r, tx, nil)
+		s, err = source.read(r, tx, nil)
 		return err
 	}); err != nil {
 		return attachment{}, err
 	}
 
-	t := sheet.Table{Columns: []sheet.Column{{Title: lang.Text("papers.empty", recap.PeriodName(s.days, lang))}}}
+	t := sheet.Table{Columns: []sheet.Column{{Title: s.empty}}}
 	if s.table != nil {
 		t = s.table(lang)
 	}
@@ -166,7 +185,7 @@ func readSummary(r *request, tx *access.Scope, page *ui.SingleSheet) (singleShee
 	s := singleSheet{days: asked.Days, class: "of-school"}
 	s.filename = fmt.Sprintf("summary-%s-%s", asked.Days.Since, asked.Days.Until-1)
 	if len(school.Classes) > 0 {
-		s.table = school.Summary
+		s.table = school.Table
 	}
 	return s, nil
 }

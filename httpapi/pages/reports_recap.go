@@ -52,7 +52,6 @@ func readRecap(r *request, d *ui.Recap) error {
 	var sel recap.Selection
 	var list recap.List
 	var zone siteZone
-	var labels sheetNames
 	var seesSchool, mayClose, byName bool
 	missing := r.Incomplete() // the reasons why this node may lack check-ins
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
@@ -91,7 +90,6 @@ func readRecap(r *request, d *ui.Recap) error {
 				return err
 			}
 		}
-		labels = readSheetNames(tx, list.Sheets)
 		if len(list.Sheets) == 0 && len(d.Clubs) == 1 && !d.Parts.IsDivided() {
 			redirectTo = d.Clubs[0].Href
 		} else if !all && !letters && r.status == http.StatusOK {
@@ -134,7 +132,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	single := len(list.Sheets) == 1 && !list.IsTooLarge && !d.Parts.IsDivided()
 	for _, group := range list.Sheets {
 		if all || single {
-			d.Sheets = append(d.Sheets, recapPaper(labels.onPaper(group), lang))
+			d.Sheets = append(d.Sheets, recapPaper(group, lang))
 		} else {
 			d.List = append(d.List, uiSummary(group, lang))
 		}
@@ -153,7 +151,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	}
 	if single {
 		linkRevisions(list.Sheets[0], sel.Revision != 0, zone, d)
-		d.Digest = uiDigest(list.Sheets[0], labels, byName, lang)
+		d.Digest = uiDigest(list.Sheets[0], byName, lang)
 		d.Digest.Status, d.Digest.Roll = d.Sheets[0].Status, missingRollURL
 	}
 	// Staff have no report card, so do not link that view.
@@ -243,10 +241,6 @@ func linkRevisions(s recap.Sheet, selected bool, zone siteZone, d *ui.Recap) {
 
 // recapPaper returns the table of a sheet. A name links to the person's month.
 func recapPaper(s recap.Sheet, lang ui.Lang) ui.Paper {
-	s.Rows = slices.Clone(s.Rows)
-	for i, row := range s.Rows {
-		s.Rows[i].Name = rowName(s, row, lang)
-	}
 	table := s.Table
 	if s.IsOfStaff() {
 		table = s.StaffTable

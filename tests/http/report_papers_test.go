@@ -51,6 +51,7 @@ func TestAbsenteesOfAPastDayNameNoUnknownPupilAndNoReason(t *testing.T) {
 	s.wantWords(adminID, path+"2026-11-30", "not taken, so not on this list: X-2 (1)", "!Citra")
 	s.wantWords(adminID, path+"2026-11-29", "No pupil had school")
 	s.wantWords(adminID, path+"2026-12-01", "No attendance yet, so not on this list: X-1 (2), X-2 (1)")
+	s.wantWords(adminID, path+"2020-01-06", "No class had school: 6 Jan 2020")
 	s.want(s.get(adminID, path+"yesterday"), http.StatusBadRequest, "")
 	s.want(s.get(adminID, path+"2026-12-02"), http.StatusBadRequest, "")
 }
@@ -70,8 +71,9 @@ func TestSummaryHasOneRowForEachClass(t *testing.T) {
 	s.wantWords(adminID, "/recap/summary?from=2026-11-30&to=2026-11-30", "2 X-2 1 0 0 0 0 0 1 Total")
 
 	s.wantWords(teacherID, "/recap/summary"+dates, "Your classes", want[0], "!X-2", "!Whole school")
-	s.wantWords(adminID, "/recap/summary?month=2020-01", "nothing that you may see")
-	wantParts(t, s.workbookWords(adminID, "/recap/summary/excel?month=2020-01"), "nothing that you may see")
+	s.wantWords(adminID, "/recap/summary?month=2020-01", "No class had school: January 2020")
+	s.wantWords(teacherID, "/recap/summary?month=2020-01", "nothing that you may see")
+	wantParts(t, s.workbookWords(adminID, "/recap/summary/excel?month=2020-01"), "No class had school")
 }
 
 func TestSemesterOfAPupilWhoHasLeftIncludesThePaperRegister(t *testing.T) {

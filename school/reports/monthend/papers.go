@@ -73,7 +73,7 @@ func (c Contents) ReadPapers(ctx context.Context, s *access.Scope, part recap.Co
 
 	school := recap.SchoolOf(m.Sheets)
 	if isFirst {
-		p.Summary = school
+		p.Summary = school.AsSigned()
 	}
 	for _, class := range school.Classes {
 		if part.Has(class.GroupID) {

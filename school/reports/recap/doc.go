@@ -19,8 +19,10 @@
 //   - A report that leaves out school days at the start of its period says so; see [attendance.Coverage]. The table of
 //     a revision states the coverage that the revision stores, so that it stays as it was signed.
 //   - A sheet of totals names each person whose days have a gap; see [Sheet.LaterNote].
-//   - Only a report card includes [attendance.EarlierTotals]. They replace the attendance codes of the days that they
-//     cover, so each day counts once.
+//   - Every total and percentage comes from a [Tally]. A percentage without any known day is empty, never 0.
+//   - Totals contain the [attendance.EarlierTotals] that their period includes; see [ReadEarlier]. They replace the
+//     attendance codes of the days that they cover, so each day counts once.
+//   - The tables of a month that an earlier release has closed stay as they were signed; see tallyEdition.
 //   - A teacher's sheet contains only the days that the teacher may see. If this omits an attendance code, the sheet
 //     says so, and shows no revisions or signatures.
 //   - A sheet is always computed from the facts, even for a closed month. It shows a revision only if the computed

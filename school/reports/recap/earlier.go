@@ -6,53 +6,75 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/reports/sheet"
-	"github.com/hadir-school/hadir/store"
 )
 
-// This file adds earlier totals to report cards. Earlier totals are a pupil's missed days from before hadir counted the
+// This file adds earlier totals to sheets. Earlier totals are a pupil's missed days from before hadir counted the
 // pupil's attendance, copied from a paper register: for example, 2 days sick and 1 day absent from 1 July to 30
 // September. They replace the attendance codes of those dates.
 //
 // A sheet is one group's attendance report, and a report card is the view of it that totals each pupil's missed days.
 
-// readEarlierTotals adds a pupil's earlier totals to a row of a report card. Totals cannot be split by day, so it omits
-// totals that extend beyond the selected days. It also omits them if isClosed is set, so that the report card of a
-// closed month does not change.
-func (r reader) readEarlierTotals(row *Row, person *store.Judged, isClosed bool) error {
-	if r.View != ReportCard || row.Role != attendance.Student || row.Erased {
+// readEarlierTotals adds the earlier totals that the selected days include to a pupil's row on the sheet of a group.
+//
+// A report card has them in every class of the pupil. The view Totals has only the days in one class, so there they
+// count in the classes that [classesWithTotals] returns. They still replace their days in the pupil's other classes.
+func (r reader) readEarlierTotals(row *Row, facts *attendance.JudgeInput, group uint64) error {
+	if row.Role != attendance.Student || row.Erased || (r.View != ReportCard && isMonth(r.Days)) {
 		return nil
 	}
 	included, omits, err := ReadEarlier(r.ReadTx, row.ID, r.Days)
 	if err != nil {
 		return err
 	}
-	if isClosed {
-		row.omitsEarlier = omits || len(included) > 0
-		return nil
-	}
 
-	row.Earlier, row.omitsEarlier = included, omits
+	row.omitsEarlier = omits
 	for _, x := range included {
+		if r.View != ReportCard && !slices.Contains(classesWithTotals(facts, x, r.Days), group) {
+			if !wasInClass(facts, group, x.Days()) {
+				continue
+			}
+			x.Missed = attendance.Missed{}
+		}
+		row.Earlier = append(row.Earlier, x)
 		// The row covers the period from its start if the totals begin with it, and no school day is missing after
 		// them.
-		if x.First == r.Days.Since && person.Facts.Lacking(r.Days, x).IsEmpty() {
+		if x.First == r.Days.Since && facts.Lacking(r.Days, x).IsEmpty() {
 			row.Coverage.Since = r.Days.Since
 		}
 	}
 	return nil
 }
 
-// uncoveredDays returns the row's attendance codes without those that its earlier totals replace.
-func (row Row) uncoveredDays(since attendance.Day) []attendance.Letters {
-	if len(row.Earlier) == 0 {
-		return row.Days
+// classesWithTotals returns the classes in which a pupil's earlier totals count: those of the next school day of the
+// period on which the pupil has a class, or else the pupil's last classes before it.
+func classesWithTotals(facts *attendance.JudgeInput, x attendance.EarlierTotals, period attendance.DayRange) []uint64 {
+	calendar := classlist.CalendarOf(facts)
+	for day := x.Last + 1; day < period.Until; day++ {
+		classes := facts.Classes(day)
+		if len(classes) > 0 && calendar.HasSchool(day.Only()) {
+			return classes
+		}
 	}
-	days := slices.Clone(row.Days)
-	for _, x := range row.Earlier {
-		clear(days[x.First-since : x.Last-since+1])
+	for day := x.Last; day >= period.Since; day-- {
+		classes := facts.Classes(day)
+		if len(classes) > 0 {
+			return classes
+		}
 	}
-	return days
+	return nil
+}
+
+// wasInClass reports whether a group is a class, and a pupil was a member of it on any of some days.
+func wasInClass(facts *attendance.JudgeInput, group uint64, days attendance.DayRange) bool {
+	stay, isMember := facts.Groups[group].Find(days)
+	return isMember && facts.InClass(max(stay.Since, days.Since), group)
+}
+
+// isReplaced reports whether the row's earlier totals replace the attendance codes of a day.
+func (row Row) isReplaced(day attendance.Day) bool {
+	return slices.ContainsFunc(row.Earlier, func(x attendance.EarlierTotals) bool { return x.Days().Has(day) })
 }
 
 // HasEarlierTotals reports whether any row includes earlier totals.
@@ -74,7 +96,7 @@ func (s Sheet) Recorded() Sheet {
 	return s
 }
 
-// EarlierNote returns the sentences that say which earlier totals a report card includes or omits, or "". A sentence
+// EarlierNote returns the sentences that say which earlier totals a sheet includes or omits, or "". A sentence
 // names its pupils, unless they are the majority.
 func (s Sheet) EarlierNote(l sheet.Language) string {
 	pupils := make(map[attendance.Day][]string) // by the last day of their totals
@@ -92,14 +114,21 @@ func (s Sheet) EarlierNote(l sheet.Language) string {
 			all = append(all, l.Text("earlier.included", l.Date(last.Time())))
 		}
 	}
-	if slices.ContainsFunc(s.Rows, func(row Row) bool { return row.omitsEarlier }) {
+	if len(all) > 0 && s.View != ReportCard {
+		all = append(all, l.Text("earlier.unrated"))
+	}
+	if s.omitsEarlier() {
 		all = append(all, l.Text("earlier.omitted"))
 	}
 	return strings.Join(all, " ")
 }
 
+func (s Sheet) omitsEarlier() bool {
+	return slices.ContainsFunc(s.Rows, func(row Row) bool { return row.omitsEarlier })
+}
+
 // earlierColumns returns the columns that a CSV file adds for earlier totals: the last day that they cover, and the
-// sums that the printed report card shows.
+// sums that the printed sheet shows.
 func (s Sheet) earlierColumns(l sheet.Language) []sheet.Column {
 	all := []sheet.Column{{Title: l.Text("earlier.column.last"), Cell: func(i int) sheet.Cell {
 		earlier := s.Rows[i].Earlier

@@ -53,9 +53,9 @@ func wantCoverage(t *testing.T, s recap.Sheet, want string) {
 	}
 }
 
-func TestOnlyTheReportCardIncludesEarlierTotals(t *testing.T) {
+func TestSemesterIncludesEarlierTotalsAndAMonthDoesNot(t *testing.T) {
 	s := newClass(t)
-	month, totals := readSheet(s, class, recap.Days), readPeriod(s, class, recap.Totals, semester)
+	month := readSheet(s, class, recap.Days)
 	before := readPeriod(s, class, recap.ReportCard, semester)
 	wantMissed(t, before, [4]float64{0, 0, 1, 5})
 	wantCoverage(t, before, "Counted only from 23 Nov 2026.")
@@ -69,10 +69,14 @@ func TestOnlyTheReportCardIncludesEarlierTotals(t *testing.T) {
 	}
 
 	wantMissed(t, card.Recorded(), [4]float64{0, 0, 1, 5})
-	if !reflect.DeepEqual(readSheet(s, class, recap.Days), month) ||
-		!reflect.DeepEqual(readPeriod(s, class, recap.Totals, semester), totals) {
-		t.Error("the sheet of the month or of the semester has changed")
+	if !reflect.DeepEqual(readSheet(s, class, recap.Days), month) {
+		t.Error("the sheet of the month has changed")
 	}
+
+	totals := readPeriod(s, class, recap.Totals, semester)
+	wantMissed(t, totals, [4]float64{3, 2, 2, 5})
+	wantCoverage(t, totals, "Includes totals from the paper register until 22 Nov 2026. "+
+		"Percentages count only the days entered in hadir.")
 }
 
 // Counting began on Wednesday when the totals were copied. The school has since moved that day back to Monday.
@@ -118,11 +122,12 @@ func TestEarlierTotalsLeaveAClosedMonthAsSigned(t *testing.T) {
 	july := semester.Since.Month()
 	s.Do(attendance.Join{GroupID: class, Users: []uint64{pupil}, DayRange: july.Since.Onwards()})
 	line := attendance.Line{UserID: pupil, Days: readPeriod(s, class, recap.Days, july).Rows[0].Days}
+	copyTotals(s, july.Since+20, pupil)
+	wantMissed(t, readPeriod(s, class, recap.ReportCard, july), [4]float64{})
+
 	s.Put(attendance.Closing{
 		GroupID: class, Month: july.Since, Revision: 1, Name: "7A", Lines: []attendance.Line{line},
 	})
-
-	copyTotals(s, july.Since+20, pupil)
 	if got := readPeriod(s, class, recap.Days, july).Revision; got != 1 {
 		t.Errorf("July has revision %d, want 1", got)
 	}

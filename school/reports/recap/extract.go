@@ -46,9 +46,17 @@ func (r reader) hideNumbers(rows []Row) error {
 	return nil
 }
 
+// grantingDays returns the days of which the caller must see one to count a day of a person. A report card includes a
+// pupil's days in earlier classes, so there a later day of the period suffices.
+func (r reader) grantingDays(day attendance.Day) attendance.DayRange {
+	if r.View == ReportCard {
+		return attendance.DayRange{Since: day, Until: r.Days.Until}
+	}
+	return day.Only()
+}
+
 // limit removes the days and the people that the caller may not see from a sheet. If it removes a school day, the sheet
-// becomes an extract. A report card includes a pupil's days in earlier classes, so there a day stays if the caller may
-// see that day or a later day of the period.
+// becomes an extract.
 func (r reader) limit(s *Sheet) error {
 	var rows []Row
 	for _, row := range s.Rows {
@@ -58,19 +66,15 @@ func (r reader) limit(s *Sheet) error {
 		}
 		first, sees := visible.Find(r.Days)
 		for i, letters := range row.Days {
-			days := (r.Days.Since + attendance.Day(i)).Only()
-			if r.View == ReportCard {
-				days.Until = r.Days.Until
-			}
-			if !visible.Overlaps(days) {
+			if !visible.Overlaps(r.grantingDays(r.Days.Since + attendance.Day(i))) {
 				row.Days[i] = attendance.Letters{}
 				s.IsPartial = s.IsPartial || IsSchoolDay(letters)
 			}
 		}
-		row.First = max(first.Since, r.Days.Since)
 		if i := slices.IndexFunc(row.Days, IsSchoolDay); i >= 0 {
-			row.First = max(row.First, r.Days.Since+attendance.Day(i))
+			row.First = r.Days.Since + attendance.Day(i)
 		}
+		row.First = max(row.First, first.Since, r.Days.Since)
 		// Totals that were copied from a paper register stay only if the caller may see their last day or a later one.
 		if n := len(row.Earlier); n > 0 && !visible.Overlaps(row.Earlier[n-1].Last.Onwards()) {
 			row.Earlier = row.Earlier[:n-1]

@@ -20,6 +20,9 @@ func (r Report) Tables(sheets []Sheet, missing incomplete.Reasons, l sheet.Langu
 	// only what hadir has recorded. Earlier totals, which were copied from a paper register, get columns of their own.
 	hasUnknown := slices.ContainsFunc(sheets, func(s Sheet) bool { return len(s.Recorded().NotTaken) > 0 })
 	hasEarlier := slices.ContainsFunc(sheets, Sheet.HasEarlierTotals)
+	hasDepartures := slices.ContainsFunc(sheets, func(s Sheet) bool {
+		return slices.ContainsFunc(s.Rows, func(row Row) bool { return s.departure(row, l) != "" })
+	})
 	tables := make([]sheet.Table, len(sheets))
 	for i, s := range sheets {
 		isCSV, shown := r.Form() != sheet.XLSX, s
@@ -30,6 +33,12 @@ func (r Report) Tables(sheets []Sheet, missing incomplete.Reasons, l sheet.Langu
 		t.Warning = Warning(missing, l)
 		if isCSV {
 			t.Columns = shown.csvColumns(t, hasUnknown, l)
+		}
+		if isCSV && hasDepartures {
+			t.Columns = append(t.Columns, sheet.Column{
+				Title: l.Text("sheet.staff.column.remarks"),
+				Cell:  func(row int) sheet.Cell { return sheet.Text(s.departure(s.Rows[row], l)) },
+			})
 		}
 		if isCSV && hasEarlier {
 			t.Columns = append(t.Columns, s.earlierColumns(l)...)
@@ -52,6 +61,10 @@ func (s Sheet) csvColumns(t sheet.Table, hasUnknown bool, l sheet.Language) []sh
 		all = append(all, sheet.Column{Title: l.Text("sheet.column." + key), Cell: cell})
 	}
 
+	// A client matches rows by their plain names.
+	name := slices.IndexFunc(all, func(c sheet.Column) bool { return c.Class == "name" })
+	all[name].Cell = func(row int) sheet.Cell { return sheet.Text(s.Rows[row].Name) }
+
 	add("group", sheet.Same(s.Name))
 	if s.View == Days {
 		var revision, fingerprint string
@@ -65,7 +78,7 @@ func (s Sheet) csvColumns(t sheet.Table, hasUnknown bool, l sheet.Language) []sh
 	if i := slices.IndexFunc(all, func(c sheet.Column) bool { return c.Class == "percent" }); i >= 0 {
 		all[i].Title = "%"
 		add("meaning", func(row int) sheet.Cell {
-			absent, of := s.Rows[row].Totals.Absences(), s.Rows[row].Totals.SchoolDays()
+			absent, of := s.Rows[row].Rated.Absences(), s.Rows[row].Rated.SchoolDays()
 			return sheet.Text(l.Text("sheet.meaning", l.Decimal(absent.Days()), l.Decimal(of.Days())))
 		})
 	}

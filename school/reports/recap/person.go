@@ -1,6 +1,8 @@
 package recap
 
 import (
+	"slices"
+
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 )
@@ -8,48 +10,30 @@ import (
 // PersonTotals counts one person's days with each attendance code in a semester, up to today: for example, 52 days
 // present and 2 days sick. The totals may include earlier days that were copied from the school's paper register.
 type PersonTotals struct {
-	Totals    attendance.Totals
+	Tally
 	Coverage  attendance.Coverage // the part of the semester in which the person's attendance counts
 	IsExtract bool                // Totals omits school days that the caller may not see
 
 	Parts []PersonPart   // ascending; their sum is Totals
 	Last  attendance.Day // the last school day that is counted from attendance codes; 0 for none
 
-	row       Row    // has the user, the days that were not taken, and the gaps
+	row       Row    // has the user and the gaps
 	lastClass uint64 // the id of the person's class on the day Last; 0 for none
 }
 
 // PersonPart is a month of [PersonTotals], or the days of totals that were copied from a paper register.
 type PersonPart struct {
-	Days     attendance.DayRange
-	Totals   attendance.Totals
+	Days attendance.DayRange
+	Tally
 	IsCopied bool
 }
 
-// addCopied adds totals from a paper register.
-func (sum *PersonTotals) addCopied(x attendance.EarlierTotals) {
-	part := PersonPart{Days: x.Days(), IsCopied: true}
-	part.Totals.AddMissed(x.Missed)
-	sum.Totals.AddMissed(x.Missed)
-	sum.Parts = append(sum.Parts, part)
-}
-
-// addDay adds the attendance codes of a school day. The days must be added in order.
-func (sum *PersonTotals) addDay(day attendance.Day, letters attendance.Letters) {
-	if n := len(sum.Parts); n == 0 || sum.Parts[n-1].IsCopied || sum.Parts[n-1].Days != day.Month() {
-		sum.Parts = append(sum.Parts, PersonPart{Days: day.Month()})
-	}
-	sum.Parts[len(sum.Parts)-1].Totals.Add(letters)
-	sum.Totals.Add(letters)
-	sum.row.NotTaken.Add(day, letters)
-	sum.Last = day
-}
-
-// ReadPersonTotals returns a person's totals in the semester of a day. Like a report card, they include the totals from
-// the paper register. Only the days that the caller may see are counted.
+// ReadPersonTotals returns a person's totals in the semester of a day. They equal her row on the report card of her
+// last class, for every caller who may see that row. Other callers get only the days that they may see.
 func ReadPersonTotals(s *access.Scope, user uint64, day attendance.Day) (PersonTotals, error) {
 	days := Semester(day)
-	visible, err := s.ToView(days).DaysOf(user)
+	r := reader{Scope: s, Selection: Selection{Days: days, View: ReportCard}}
+	visible, err := r.countedDaysOf(user)
 	if err != nil {
 		return PersonTotals{}, err
 	}
@@ -65,33 +49,36 @@ func ReadPersonTotals(s *access.Scope, user uint64, day attendance.Day) (PersonT
 	// Build the person's row of a report card, which loads the totals from the paper register.
 	person := &judged[0]
 	row := Row{User: u, Days: person.Letters, Coverage: person.Facts.Coverage(days, 0)}
-	r := reader{Scope: s, Selection: Selection{Days: days, View: ReportCard}}
-	if err := r.readEarlierTotals(&row, person, false); err != nil {
+	if err := r.readEarlierTotals(&row, &person.Facts, 0); err != nil {
 		return PersonTotals{}, err
 	}
 
-	// Add the copied totals. They cannot be split, so the caller must see all of their days.
+	// Keep the school days up to today that the caller may see, and that no copied totals replace.
 	sum := PersonTotals{Coverage: row.Coverage, row: Row{User: u}}
-	for _, x := range row.Earlier {
-		if seen, _ := visible.Find(x.Days()); x.Days().Within(seen) == x.Days() {
-			sum.addCopied(x)
-		} else {
-			sum.IsExtract = true
-		}
-	}
-	// Add the school days that those totals do not replace.
-	for i, letters := range row.uncoveredDays(days.Since) {
+	for i, letters := range row.Days {
 		day := days.Since + attendance.Day(i)
-		if day > s.Today() {
-			break
-		}
-		if !IsSchoolDay(letters) {
+		isCounted := day <= s.Today() && IsSchoolDay(letters) && !row.isReplaced(day)
+		if isCounted && visible.Overlaps(day.Only()) {
+			sum.Last = day
 			continue
 		}
-		if visible.Overlaps(day.Only()) {
-			sum.addDay(day, letters)
-		} else {
+		row.Days[i] = attendance.Letters{}
+		sum.IsExtract = sum.IsExtract || isCounted
+	}
+
+	// Add the copied totals. They cannot be split, so the caller must see all of their days.
+	for _, x := range row.Earlier {
+		seen, _ := visible.Find(x.Days())
+		if x.Days().Within(seen) != x.Days() {
 			sum.IsExtract = true
+			continue
+		}
+		sum.addPart(PersonPart{x.Days(), TallyOf(x.First, nil, []attendance.EarlierTotals{x}), true})
+	}
+	for month := days.Since.Month(); month.Since < days.Until; month = month.Until.Month() {
+		codes := row.Days[month.Since-days.Since : month.Until-days.Since]
+		if slices.ContainsFunc(codes, IsSchoolDay) {
+			sum.addPart(PersonPart{Days: month, Tally: TallyOf(month.Since, codes, nil)})
 		}
 	}
 
@@ -103,4 +90,26 @@ func ReadPersonTotals(s *access.Scope, user uint64, day attendance.Day) (PersonT
 		sum.lastClass = classes[0]
 	}
 	return sum, nil
+}
+
+func (sum *PersonTotals) addPart(part PersonPart) {
+	sum.Parts = append(sum.Parts, part)
+	sum.Add(part.Tally)
+}
+
+// countedDaysOf returns the days of a person that the caller may see, either singly or as totals on a report card.
+func (r reader) countedDaysOf(user uint64) (attendance.DaySet, error) {
+	days, err := r.ToView(r.Days).DaysOf(user)
+	if err != nil {
+		return nil, err
+	}
+	onCards, err := r.ToSeeRecaps(r.Days).DaysOf(user)
+	if err != nil {
+		return nil, err
+	}
+	// A report card includes the earlier days of the period; see grantingDays.
+	for _, seen := range onCards.Within(r.Days) {
+		days = days.With(attendance.DayRange{Since: r.Days.Since, Until: seen.Until})
+	}
+	return days, nil
 }

@@ -86,21 +86,18 @@ func (p PersonSheet) Table(l sheet.Language) sheet.Table {
 	return t
 }
 
-// column returns the column that counts the days with one attendance code. A day away on school duty counts as present.
-// The totals from a paper register have only the days sick, excused and absent.
+// column returns the column that counts the days with one attendance code. The totals from a paper register have only
+// the days sick, excused and absent.
 func (p PersonSheet) column(code attendance.Code, l sheet.Language) sheet.Column {
-	cell := func(t attendance.Totals) sheet.Cell {
-		t[attendance.Present] += t[attendance.OnDuty]
-		return sheet.Decimal(l, t[code].Days())
-	}
+	cell := func(t Tally) sheet.Cell { return sheet.Decimal(l, t.Shown(code).Days()) }
 	isMissed := code == attendance.Sick || code == attendance.Excused || code == attendance.Absent
 	return sheet.Column{
-		Class: "total", Title: l.Letter(code.String()), Width: 8, Centred: true, Foot: cell(p.Totals),
+		Class: "total", Title: l.Letter(code.String()), Width: 8, Centred: true, Foot: cell(p.Tally),
 		Cell: func(i int) sheet.Cell {
 			if p.Parts[i].IsCopied && !isMissed {
 				return sheet.Cell{}
 			}
-			return cell(p.Parts[i].Totals)
+			return cell(p.Parts[i].Tally)
 		},
 	}
 }
@@ -118,7 +115,7 @@ func (p PersonSheet) about(l sheet.Language) string {
 }
 
 func (p PersonSheet) notes(l sheet.Language) []string {
-	notes := []string{l.Text("sheet.legend"), p.class.gapsNote(l), p.row.NotTaken.Note(l)}
+	notes := []string{l.Text("sheet.legend"), p.class.gapsNote(l), p.NotTaken.Note(l)}
 	if p.Last != 0 {
 		notes = slices.Insert(notes, 0, l.Text("sheet.counted_until", l.Date(p.Last.Time())))
 	}

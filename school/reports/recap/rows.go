@@ -57,7 +57,7 @@ func (r reader) judgedRows(group uint64) (rows []Row, err error) {
 		}
 		row := r.rowOf(&all[i], group)
 		row.keepDaysOff(closed)
-		if err := r.readEarlierTotals(&row, &all[i], closed.Revision != 0); err != nil {
+		if err := r.readEarlierTotals(&row, &all[i].Facts, group); err != nil {
 			return nil, err
 		}
 		row.Gaps = r.gapsOf(row, &all[i].Facts, group)
@@ -68,7 +68,7 @@ func (r reader) judgedRows(group uint64) (rows []Row, err error) {
 
 // lastRevision returns the last revision of a group if the selected days are a closed month, and else the zero value.
 func (r reader) lastRevision(group uint64) (attendance.Closing, error) {
-	if r.Days != r.Days.Since.Month() {
+	if !isMonth(r.Days) {
 		return attendance.Closing{}, nil
 	}
 	all, err := r.Closings(group, r.Days)
@@ -130,8 +130,9 @@ func (r reader) rowOf(person *store.Judged, group uint64) Row {
 		}
 	}
 
-	// Record that the person has left the group, if school days of the period follow.
+	// Record when the person joined the group, and that she has left it if school days of the period follow.
 	if stays := facts.Groups[group].Within(r.Days); len(stays) > 0 {
+		row.First = stays[0].Since
 		rest := attendance.DayRange{Since: stays[len(stays)-1].Until, Until: r.Days.Until}
 		if classlist.CalendarOf(facts).HasSchool(rest) {
 			row.LastDay, row.HasMoved = rest.Since-1, len(facts.Classes(rest.Since)) > 0

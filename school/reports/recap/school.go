@@ -1,8 +1,10 @@
 package recap
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
@@ -13,18 +15,21 @@ import (
 // the summary that the principal signs.
 type School struct {
 	Classes []Sheet
-	Tally
-	Pupils int // a pupil who has changed class counts once
-	Days   int // number of days so far on which at least one class had school
+	Tally       // counts each day of a pupil once, even if she is in two classes
+	Pupils  int // a pupil who is on two sheets counts once
+	Days    int // number of days so far on which at least one class had school
 
 	IsExtract bool // the caller may not see all pupils, so Classes may be incomplete
+
+	withEarlier       int  // number of pupils with totals from a paper register
+	isOld, printsZero bool // see tallyEdition
 }
 
 // ReadSchool returns the totals of all classes on some days, however large the school is. A teacher gets an extract
 // with her own classes.
 func ReadSchool(ctx context.Context, s *access.Scope, days attendance.DayRange) (School, error) {
 	sel := Selection{Days: days, View: Totals}
-	if days == days.Since.Month() { // Only this view has the revisions, the stored copies of a closed month.
+	if isMonth(days) { // Only this view has the revisions, the stored copies of a closed month.
 		sel.View = Days
 	}
 	sheets, err := ReadEach(s, sel, ctx.Err)
@@ -36,27 +41,62 @@ func ReadSchool(ctx context.Context, s *access.Scope, days attendance.DayRange) 
 	return school, nil
 }
 
-// SchoolOf sums up the classes among some sheets.
+// SchoolOf sums up the classes among some sheets, which must not be report cards. In a month, it omits the classes that
+// had no school, because they have no sheet to sign.
 func SchoolOf(sheets []Sheet) (school School) {
-	pupils, days := make(map[uint64]bool), make(map[int]bool)
-	for _, s := range sheets {
-		if !s.isClass {
-			continue
-		}
+	school.Classes = slices.DeleteFunc(slices.Clone(sheets), func(s Sheet) bool { return !s.isClass })
+	school.isOld = areOld(school.Classes)
+	if !school.isOld {
+		school.Classes = slices.DeleteFunc(school.Classes, func(s Sheet) bool { return s.View == Days && s.IsBlank() })
+	}
 
-		school.Classes = append(school.Classes, s)
-		for _, row := range s.Rows {
-			pupils[row.ID] = true
-			school.Add(row.Tally)
-			for i, letters := range row.Days {
-				if IsSchoolDay(letters) && letters[0] != attendance.NotYet {
-					days[i] = true
-				}
+	pupils := make(map[uint64]Row)
+	for _, class := range school.Classes {
+		for _, row := range class.Rows {
+			if other, isRepeated := pupils[row.ID]; isRepeated {
+				row = other.merged(row, class.Days.Since)
+			}
+			pupils[row.ID] = row
+		}
+	}
+
+	days := make(map[int]bool)
+	for _, row := range pupils {
+		school.Add(row.Tally)
+		if len(row.Earlier) > 0 {
+			school.withEarlier++
+		}
+		for i, letters := range row.Days {
+			if IsSchoolDay(letters) && letters[0] != attendance.NotYet {
+				days[i] = true
 			}
 		}
 	}
 	school.Pupils, school.Days = len(pupils), len(days)
+	if school.isOld {
+		school.Tally = oldTally(school.Classes)
+	}
 	return school
+}
+
+// merged returns a pupil's row with the days and the earlier totals that only her row in another class contains.
+func (row Row) merged(other Row, since attendance.Day) Row {
+	row.Days = slices.Clone(row.Days)
+	for i, letters := range other.Days {
+		if !IsSchoolDay(row.Days[i]) {
+			row.Days[i] = letters
+		}
+	}
+
+	// Both rows may have the same totals, which are zero in a class where they only replace days.
+	row.Earlier = slices.Concat(row.Earlier, other.Earlier)
+	slices.SortFunc(row.Earlier, func(a, b attendance.EarlierTotals) int {
+		return cmp.Or(cmp.Compare(a.First, b.First), cmp.Compare(b.Sum(), a.Sum()))
+	})
+	isSame := func(a, b attendance.EarlierTotals) bool { return a.Dates == b.Dates }
+	row.Earlier = slices.CompactFunc(row.Earlier, isSame)
+	row.Tally = TallyOf(since, row.Days, row.Earlier)
+	return row
 }
 
 // Table returns a row for each class with its totals and, for a month, the revision of its sheet. It needs at least one
@@ -65,15 +105,20 @@ func (school School) Table(l sheet.Language) sheet.Table {
 	// Lay out a sheet that has a class in each row instead of a person, and adapt its heading.
 	first := school.Classes[0]
 	sum := Sheet{Selection: Selection{Days: first.Days, View: Totals}, Tally: school.Tally}
+	sum.isOld = school.isOld
+	listed := 0
 	for _, class := range school.Classes {
 		sum.Rows = append(sum.Rows, Row{Tally: class.Tally})
+		listed += len(class.Rows)
 	}
 
 	t := sum.Table(l)
 	t.Name, t.School = l.Text("recap.school"), first.School
 	t.Signatures = []sheet.Signature{Signature(l.Text("sheet.principal"), first.Principal...)}
-	isMonth := first.View == Days
-	if isMonth && slices.ContainsFunc(school.Classes, func(s Sheet) bool { return s.Revision == 0 }) {
+	if listed > school.Pupils && !school.isOld {
+		t.Notes = append(t.Notes, l.Text("sheet.counted_once"))
+	}
+	if first.View == Days && slices.ContainsFunc(school.Classes, func(s Sheet) bool { return s.Revision == 0 }) {
 		t.Status = l.Text("sheet.draft")
 	}
 	if school.IsExtract {
@@ -89,7 +134,15 @@ func (school School) Table(l sheet.Language) sheet.Table {
 		}
 		covered = covered.With(class.Coverage)
 	}
-	t.Coverage = CoverageNote(covered, l)
+	t.Coverage = strings.TrimSpace(CoverageNote(covered, l) + " " + school.earlierNote(l))
+
+	// Two decimals rank the classes, which would tie in whole percentages.
+	decimals := 2
+	if school.isOld {
+		decimals, sum.isOld = 0, school.printsZero
+	}
+	percent := slices.IndexFunc(t.Columns, func(c sheet.Column) bool { return c.Class == "percent" })
+	t.Columns[percent] = sum.percentColumn(decimals, l)
 
 	// Keep the columns of totals, and replace the personal columns before them by the class and its number of pupils.
 	figures := t.Columns[slices.IndexFunc(t.Columns, func(c sheet.Column) bool { return c.Class == "total" }):]
@@ -101,7 +154,7 @@ func (school School) Table(l sheet.Language) sheet.Table {
 		Foot: sheet.Number(float64(school.Pupils)),
 		Cell: func(i int) sheet.Cell { return sheet.Number(float64(len(school.Classes[i].Rows))) },
 	}}, figures)
-	if isMonth {
+	if first.View == Days {
 		t.Columns = append(t.Columns, sheet.Column{
 			Class: "closing", Title: l.Text("recap.state"), Width: 40,
 			Cell: func(i int) sheet.Cell { return sheet.Text(school.Classes[i].status(l)) },
@@ -110,20 +163,14 @@ func (school School) Table(l sheet.Language) sheet.Table {
 	return t
 }
 
-// Summary is like Table, but leaves the percentage empty for a class whose attendance was never taken. A 0 would read
-// as a class without absences.
-func (school School) Summary(l sheet.Language) sheet.Table {
-	t := school.Table(l)
-	percent := &t.Columns[slices.IndexFunc(t.Columns, func(c sheet.Column) bool { return c.Class == "percent" })]
-	cellOf := percent.Cell
-	percent.Cell = func(i int) sheet.Cell {
-		if school.Classes[i].Totals.SchoolDays() == 0 {
-			return sheet.Cell{}
-		}
-		return cellOf(i)
+// earlierNote is like [Sheet.EarlierNote], but names no pupils.
+func (school School) earlierNote(l sheet.Language) string {
+	var all []string
+	if school.withEarlier > 0 {
+		all = append(all, l.Text("earlier.included_count", school.withEarlier), l.Text("earlier.unrated"))
 	}
-	if school.Totals.SchoolDays() == 0 {
-		percent.Foot = sheet.Cell{}
+	if slices.ContainsFunc(school.Classes, Sheet.omitsEarlier) {
+		all = append(all, l.Text("earlier.omitted"))
 	}
-	return t
+	return strings.Join(all, " ")
 }

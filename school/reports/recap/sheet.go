@@ -39,13 +39,14 @@ type Sheet struct {
 
 	isClass  bool
 	isStored bool // its rows are read from a revision
+	isOld    bool // its period is a month that was closed before tallyEdition
 	today    attendance.Day
 }
 
 // Row is a person with the attendance codes of each day. The codes are zero on days outside the group.
 type Row struct {
 	attendance.User
-	First attendance.Day // the person's first school day that the caller may see, or else the first such day
+	First attendance.Day // the person's first school day, or else her first day, that the caller may see
 	Days  []attendance.Letters
 	Tally
 	Coverage attendance.Coverage    // zero in a row that is read from a revision
@@ -55,7 +56,9 @@ type Row struct {
 	LastDay  attendance.Day // the person's last day in the group, if school days of the period follow it; else 0
 	HasMoved bool           // the person is in another class after LastDay
 
-	// Only the view ReportCard sets the following fields. Earlier totals are missed days from a paper register.
+	Label string // the name with a label, as in "Budi (4711)", if another row has the same name; else ""
+
+	// Earlier totals are missed days from a paper register.
 	Earlier      []attendance.EarlierTotals // ascending; they replace their days in Totals and NotTaken
 	omitsEarlier bool                       // the period contains days of earlier totals that are not in Earlier
 }
@@ -281,6 +284,11 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 		s.Revision = uint32(len(s.Revisions))
 	}
 
+	s.isOld, err = r.isOld(s)
+	if err != nil {
+		return s, err
+	}
+
 	// Remove what the caller may not see, and total the rest.
 	if err := r.limit(&s); err != nil {
 		return s, err
@@ -289,6 +297,7 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 		return s, err
 	}
 	names.Sort(s.Rows, func(row Row) string { return row.Name })
+	r.labelNamesakes(s.Rows)
 	for _, row := range s.Rows {
 		s.Coverage = s.Coverage.With(row.Coverage)
 	}

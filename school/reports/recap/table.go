@@ -1,6 +1,7 @@
 package recap
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -27,7 +28,7 @@ func Warning(missing incomplete.Reasons, l sheet.Language) string {
 
 // PeriodName returns some days in words: a month, or two dates.
 func PeriodName(days attendance.DayRange, l sheet.Language) string {
-	if days == days.Since.Month() {
+	if isMonth(days) {
 		return l.Month(days.Since.Time())
 	}
 	return l.Date(days.Since.Time()) + " – " + l.Date((days.Until - 1).Time())
@@ -77,13 +78,7 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 		t.Signatures = []sheet.Signature{Signature(l.Text("sheet.principal"), s.Principal...), s.teacherSignature(l)}
 	}
 	if s.View != ReportCard {
-		absences, all := l.Decimal(s.Totals.Absences().Days()), l.Decimal(s.Totals.SchoolDays().Days())
-		exact := l.Decimal(ExactPercent(s.Totals))
-		shares := l.Text("sheet.percent", absences, all, exact, s.Totals.Rate(100))
-		if s.Totals.SchoolDays() > 0 {
-			shares += " · " + l.Text("sheet.attended", AttendedShare(s.Totals, 100))
-		}
-		t.Notes = []string{shares, l.Text("sheet.legend")}
+		t.Notes = []string{s.sharesNote(l), l.Text("sheet.legend")}
 	}
 	if note := s.LaterNote(l); note != "" {
 		t.Notes = append(t.Notes, note)
@@ -95,6 +90,38 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 		t.Notes = append(t.Notes, s.minutesNotes(l)...)
 	}
 	return t
+}
+
+// sharesNote returns the line that says how the sheet's percentage is computed.
+func (s Sheet) sharesNote(l sheet.Language) string {
+	percent, isKnown := s.Absent(100)
+	if !isKnown && !s.isOld {
+		return l.Text("recap.no_days")
+	}
+
+	absences, all := l.Decimal(s.Rated.Absences().Days()), l.Decimal(s.Rated.SchoolDays().Days())
+	note := l.Text("sheet.percent", absences, all, l.Decimal(ExactPercent(s.Rated)), percent)
+	if attended, isKnown := s.Attended(100); isKnown {
+		note += " · " + l.Text("sheet.attended", attended)
+	}
+	return note
+}
+
+// percentColumn returns the column with the percentage of absences, rounded to some decimals. A cell is empty if
+// attendance is known for no day.
+func (s Sheet) percentColumn(decimals int, l sheet.Language) sheet.Column {
+	per := 100 * int(math.Pow10(decimals))
+	cell := func(t Tally) sheet.Cell {
+		share, isKnown := t.Absent(per)
+		if !isKnown && !s.isOld {
+			return sheet.Cell{}
+		}
+		return sheet.Decimal(l, input.Decimal(int64(share), decimals))
+	}
+	return sheet.Column{
+		Class: "percent", Title: l.Text("sheet.column.percent"), Width: 13, Centred: true, Foot: cell(s.Tally),
+		Cell: func(i int) sheet.Cell { return cell(s.Rows[i].Tally) },
+	}
 }
 
 // IsOfStaff reports whether the sheet has people, and no pupil among them.
@@ -179,30 +206,25 @@ func (s Sheet) columns(l sheet.Language) []sheet.Column {
 			Cell: func(i int) sheet.Cell { return sheet.Text(value(s.Rows[i])) },
 		}
 	}
-	sum := func(class, title string, width float64, value func(attendance.Totals) float64) sheet.Column {
-		return sheet.Column{
-			Class: class, Title: title, Width: width, Centred: true, Foot: sheet.Decimal(l, value(s.Totals)),
-			Cell: func(i int) sheet.Cell { return sheet.Decimal(l, value(s.Rows[i].Totals)) },
-		}
-	}
 	total := func(code attendance.Code, title string) sheet.Column {
-		return sum("total", title, 8, func(t attendance.Totals) float64 {
-			t[attendance.Present] += t[attendance.OnDuty] // The paper form has no column for OnDuty.
-			return t[code].Days()
-		})
+		return sheet.Column{
+			Class: "total", Title: title, Width: 8, Centred: true, Foot: sheet.Decimal(l, s.Shown(code).Days()),
+			Cell: func(i int) sheet.Cell { return sheet.Decimal(l, s.Rows[i].Shown(code).Days()) },
+		}
 	}
 
 	nis := text("nis", 12, func(r Row) string { return r.NIS })
 	nisn := text("nisn", 13, func(r Row) string { return r.NISN })
-	name := text("name", 32, func(r Row) string { return r.Name })
+	name := text("name", 32, func(r Row) string { return s.nameInTable(r, l) })
 	name.Foot = sheet.Text(l.Text("sheet.sum"))
 	sex := text("sex", 4.5, func(r Row) string { return l.Text("sheet.sex." + r.Sex.String()) })
 	sex.Centred = true
 
 	var unknown []sheet.Column // A month shows these days in its cells.
 	if len(s.NotTaken) > 0 && s.View != Days {
-		days := func(t attendance.Totals) float64 { return t[attendance.Unknown].Days() }
-		unknown = append(unknown, sum(unknownClass, l.Letter(attendance.Unknown.String()), 8, days))
+		column := total(attendance.Unknown, l.Letter(attendance.Unknown.String()))
+		column.Class = unknownClass
+		unknown = append(unknown, column)
 	}
 
 	absences := []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent}
@@ -221,8 +243,7 @@ func (s Sheet) columns(l sheet.Language) []sheet.Column {
 	for _, code := range append(absences, attendance.Present, attendance.Late) {
 		all = append(all, total(code, l.Letter(code.String())))
 	}
-	percent := func(t attendance.Totals) float64 { return float64(t.Rate(100)) }
-	all = append(all, sum("percent", l.Text("sheet.column.percent"), 13, percent))
+	all = append(all, s.percentColumn(0, l))
 	return append(all, unknown...)
 }
 

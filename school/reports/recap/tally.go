@@ -13,14 +13,20 @@ import (
 // and 1 day absent, are 6 days absent and 5 %.
 type Tally struct {
 	Totals   attendance.Totals // the days by attendance code, including those from a paper register
-	Rated    attendance.Totals // Totals without the days from a paper register; the base of every percentage
+	Rated    attendance.Totals // the attendance codes alone, from which every percentage is computed
 	NotTaken NotTaken
 }
 
 // TallyOf returns a pupil's totals. days contains the attendance codes of consecutive days from since on. earlier
 // contains the pupil's totals from a paper register, as [ReadEarlier] returns them. They replace the codes of their
-// dates, so that each day counts once.
+// dates in Totals and NotTaken, so that each day counts once.
 func TallyOf(since attendance.Day, days []attendance.Letters, earlier []attendance.EarlierTotals) (t Tally) {
+	t.Rated.Add(days...)
+	if len(earlier) == 0 && t.Rated[attendance.Unknown] == 0 { // Most pupils need no second pass.
+		t.Totals = t.Rated
+		return t
+	}
+
 	for _, x := range earlier {
 		t.Totals.AddMissed(x.Missed)
 		before := min(max(int(x.First-since), 0), len(days))
@@ -34,15 +40,8 @@ func TallyOf(since attendance.Day, days []attendance.Letters, earlier []attendan
 
 // addDays adds the attendance codes of consecutive days from since on.
 func (t *Tally) addDays(since attendance.Day, days []attendance.Letters) {
-	var sum attendance.Totals
-	sum.Add(days...)
-	for code, n := range sum {
-		t.Totals[code] += n
-		t.Rated[code] += n
-	}
-	if sum[attendance.Unknown] > 0 {
-		t.NotTaken.Add(since, days...)
-	}
+	t.Totals.Add(days...)
+	t.NotTaken.Add(since, days...)
 }
 
 // Add adds the totals of other people, or of other days.
@@ -54,6 +53,15 @@ func (t *Tally) Add(other Tally) {
 	for _, s := range other.NotTaken {
 		t.NotTaken.insert(s)
 	}
+}
+
+// Shown returns the days that a table shows for an attendance code. The paper form has no column for the days away on
+// school duty, so they count as present.
+func (t Tally) Shown(code attendance.Code) attendance.Halves {
+	if code == attendance.Present {
+		return t.Totals[code] + t.Totals[attendance.OnDuty]
+	}
+	return t.Totals[code]
 }
 
 // Absent returns the share of the school days that were missed, scaled to per: with 100, it is a percentage. isKnown is
@@ -68,8 +76,9 @@ func (t Tally) Attended(per int) (share int, isKnown bool) {
 }
 
 // ReadEarlier returns a pupil's totals from a paper register that a period includes, sorted by date. Totals cannot be
-// split by day, so a period includes them only if it contains all their days. omits reports whether the period contains
-// only some days of other totals.
+// split by day, so a period includes them only if it contains all their days. A period of exactly one calendar month
+// includes none, because every report of a month equals the sheet that is signed for it. omits reports whether other
+// totals cover a day of the period.
 func ReadEarlier(
 	tx *store.ReadTx, pupil uint64, period attendance.DayRange,
 ) (included []attendance.EarlierTotals, omits bool, err error) {
@@ -79,7 +88,7 @@ func ReadEarlier(
 	}
 	for _, f := range stored {
 		x, _ := f.Content.(attendance.EarlierTotals)
-		if x.Days().Within(period) != x.Days() {
+		if isMonth(period) || x.Days().Within(period) != x.Days() {
 			omits = true
 			continue
 		}
@@ -87,3 +96,6 @@ func ReadEarlier(
 	}
 	return included, omits, nil
 }
+
+// isMonth reports whether some days are exactly one calendar month.
+func isMonth(days attendance.DayRange) bool { return days == days.Since.Month() }

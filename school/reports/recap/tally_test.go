@@ -10,7 +10,7 @@ import (
 func TestPaperTotalsReplaceTheirDaysAndStayOutOfPercentages(t *testing.T) {
 	const since = attendance.Day(20_000)
 	days := slices.Repeat([]attendance.Letters{{attendance.Present}}, 31)
-	days[2], days[3] = attendance.Letters{attendance.Absent}, attendance.Letters{attendance.Unknown}
+	copy(days, slices.Repeat([]attendance.Letters{{attendance.Unknown}}, 10))
 	days[10], days[11] = attendance.Letters{attendance.Absent}, attendance.Letters{attendance.Unknown}
 	paper := []attendance.EarlierTotals{{
 		Dates: attendance.Dates{First: since, Last: since + 9}, Missed: attendance.Missed{Absent: 5},
@@ -27,7 +27,11 @@ func TestPaperTotalsReplaceTheirDaysAndStayOutOfPercentages(t *testing.T) {
 	if want := (NotTaken{{since + 11, 1}}); !slices.Equal(got.NotTaken, want) {
 		t.Errorf("got %v not taken, want %v", got.NotTaken, want)
 	}
-	if percent, isKnown := TallyOf(since, days[:5], paper).Absent(100); isKnown {
+	days[0] = attendance.Letters{attendance.Sick} // The school has since entered a day that the paper covers.
+	if sick := TallyOf(since, days, paper).Totals[attendance.Sick]; sick != 0 {
+		t.Errorf("got %v days sick, want those of the paper register", sick.Days())
+	}
+	if percent, isKnown := TallyOf(since+1, days[1:5], paper).Absent(100); isKnown {
 		t.Errorf("got %d %% from paper totals alone, want no percentage", percent)
 	}
 }

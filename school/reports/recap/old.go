@@ -1,0 +1,45 @@
+package recap
+
+import "slices"
+
+// tallyEdition is the first edition of the rules (see [attendance.Edition]) whose tables take their figures from a
+// [Tally]. A month that was closed under an earlier edition is called old, and its tables stay as they were signed:
+//
+//   - A percentage without any known day is 0.
+//   - A name has no mark for a pupil who left the group.
+//   - The summary has whole percentages, and counts the days of a pupil in two classes twice.
+const tallyEdition = 20
+
+// isOld reports whether the period of a sheet is a month that was closed before tallyEdition.
+func (r reader) isOld(s Sheet) (bool, error) {
+	if x, ok := s.Closing(); ok {
+		return x.Edition < tallyEdition, nil
+	}
+	last, err := r.lastRevision(s.GroupID)
+	if err != nil {
+		return false, err
+	}
+	return last.Revision != 0 && last.Edition < tallyEdition, nil
+}
+
+// areOld reports whether the summary of some classes was signed before tallyEdition. A blank sheet is never closed.
+func areOld(classes []Sheet) bool {
+	isOld := func(s Sheet) bool { return s.isOld }
+	isNew := func(s Sheet) bool { return !s.isOld && !s.IsBlank() }
+	return slices.ContainsFunc(classes, isOld) && !slices.ContainsFunc(classes, isNew)
+}
+
+// oldTally returns the totals of a summary that was signed before tallyEdition.
+func oldTally(classes []Sheet) (t Tally) {
+	for _, class := range classes {
+		t.Add(class.Tally)
+	}
+	return t
+}
+
+// AsSigned returns the summary that is printed at the end of a month. It differs only in an old month, in which that
+// copy alone had 0 as the percentage of a class without any known day.
+func (school School) AsSigned() School {
+	school.printsZero = school.isOld
+	return school
+}
