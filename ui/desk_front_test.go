@@ -143,8 +143,9 @@ func deskPages() map[string]any {
 			},
 			MayExcuse: true, MayArrive: true, MayLeave: true, IsLate: true,
 			Sheet: &ui.LeaveSheet{
-				LeaveForm: form, Name: bad, Code: ui.Excused, Kinds: []string{"excused", "on_duty"}, Covered: at,
-				Absent: []ui.LeaveDay{{IsPicked: true}}, Coming: []ui.LeaveDay{{IsGuess: true}},
+				LeaveForm: form, Name: bad, Code: ui.Excused, Kinds: []string{"excused", "on_duty"},
+				Covered: []ui.CoveredDays{{Dates: ui.Dates{First: at, Last: at}, Code: ui.Sick, State: "approved"}},
+				Absent:  []ui.LeaveDay{{IsPicked: true}}, Coming: []ui.LeaveDay{{}},
 				HasOtherDates: true, HasSessions: true, Departure: &ui.Departure{LeaveForm: form},
 			},
 		}, Guardians: guardians, SeesGuardians: true},
