@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Params is the "General settings" page.
+// Params is the page "Profile and rules".
 type Params struct {
 	Inputs
 	Seen     string    // fingerprint of the parameters that the form was made from
@@ -18,6 +18,8 @@ type Params struct {
 	Past PastChanges
 	Same bool // the form would change nothing
 	Now  time.Time
+
+	Counting Counting // the day from which attendance counts; see [FirstDay]
 
 	FirstKept time.Time // first day of the oldest school year that is kept
 	// DeleteOn is the day on which the school years before FirstKept will be deleted, or zero.
@@ -32,7 +34,8 @@ type Params struct {
 	Removed []string // SQL exports and webhooks that were removed, but still block deleting old school years
 }
 
-// Setting is the form field of one setting. Package settings defines the values of Section and Kind.
+// Setting is the form field of one setting. Package settings defines the values of Kind, and those of
+// Section except "daily".
 type Setting struct {
 	Quantity
 	// Name is the name of the form field. It also selects the setting's texts.
@@ -57,13 +60,6 @@ func (p Params) Section(name string) (part []Setting) {
 	return part
 }
 
-// ShowsAdvanced reports whether the folded settings are open, because one of them is invalid or about to change.
-func (p Params) ShowsAdvanced() bool {
-	return slices.ContainsFunc(p.Section("advanced"), func(s Setting) bool {
-		return s.IsWrong || slices.ContainsFunc(p.Changes, func(c Change) bool { return c.Name == s.Name })
-	})
-}
-
 // SettingsPart is the template data for one section of [Params].
 type SettingsPart struct {
 	Params
@@ -72,6 +68,18 @@ type SettingsPart struct {
 
 // Part returns the template data for the named section, which includes the whole page.
 func (p Params) Part(name string) SettingsPart { return SettingsPart{p, name} }
+
+// IsOpen reports whether the section is unfolded. That is so if one of its settings is invalid or about to change, and
+// for the retention while the page has a notice about it.
+func (p SettingsPart) IsOpen() bool {
+	hasNotice := p.NeedsChoice || p.Held || !p.DeleteOn.IsZero() || len(p.Removed) > 0
+	if p.Name == "retention" && hasNotice {
+		return true
+	}
+	return slices.ContainsFunc(p.Section(p.Name), func(s Setting) bool {
+		return s.IsWrong || slices.ContainsFunc(p.Changes, func(c Change) bool { return c.Name == s.Name })
+	})
+}
 
 // Loss contains the days before which a change of the settings deletes the coordinates of check-ins, and the attendance
 // records themselves. A day is zero if the change deletes no additional data.

@@ -134,7 +134,6 @@ var sections = map[string]string{
 
 	"ClockPage": "trouble#the-clock-is-wrong",
 
-	"Profile":        "admin#settings",
 	"Access":         "admin#address-and-access",
 	"Params":         "admin#settings",
 	"LetterheadPage": "admin#logo-and-letterhead",

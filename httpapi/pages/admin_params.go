@@ -23,7 +23,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file contains the form for the school's settings. Saving takes two steps: the first submission shows a preview
+// This file contains the page with the school's settings. Saving takes two steps: the first submission shows a preview
 // of the changes, and the second applies them. A switch is an on/off setting. Other pages can ask about a single switch
 // in a small form ("offer" it), until the administrator has answered.
 
@@ -65,6 +65,7 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 	return r.readState(func(tx *access.Scope) error {
 		present := settings.Read(tx.ReadTx, tx.Now())
 		d.Now, d.Held = siteZone(present.Zone).local(tx.Now()), present.IsHeld
+		d.Counting = firstCounted(tx.Params())
 		if d.Seen == "" {
 			d.Seen = fingerprint(present.Params)
 		}
@@ -85,6 +86,9 @@ func isOnForm(tx *access.Scope, s settings.Setting, typed map[string]settings.Va
 	return !s.IsReadOnly() && (s.Switch != settings.CheckOut || isTyped || settings.Gate.IsOn(tx.ReadTx))
 }
 
+// dailySwitches decide which pages the school uses every day. The form shows them first, and folds the other settings.
+var dailySwitches = []settings.Switch{settings.Gate, settings.CheckOut, settings.StaffAttendance}
+
 func uiSetting(s settings.Setting, present settings.Values, typed map[string]settings.Value) ui.Setting {
 	value, isTyped := typed[s.Name]
 	if !isTyped {
@@ -96,6 +100,9 @@ func uiSetting(s settings.Setting, present settings.Values, typed map[string]set
 	}
 	if s.IsSwitch() {
 		row.Was = present.Of(s).Unit
+	}
+	if slices.Contains(dailySwitches, s.Switch) {
+		row.Section = "daily"
 	}
 	return row
 }

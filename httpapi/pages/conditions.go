@@ -38,7 +38,7 @@ func (s *Site) conditions() map[string]conditionFunc {
 		timePath:      ofState(timeCondition),
 		promotionPath: ofState(promotionCondition),
 
-		profilePath: ofState(profileCondition),
+		paramsPath:  ofState(profileCondition),
 		gatewayPath: ofState(s.gatewayCondition),
 		tokensPath:  s.devicesCondition,
 		accessPath:  s.accessCondition,

@@ -154,7 +154,6 @@ const (
 	leaversPath        = peoplePath + "/leavers"
 	removalPath        = peoplePath + "/removal"
 	placesPath         = "/admin/places"
-	profilePath        = "/admin/profile"
 	accessPath         = "/admin/access"
 	promotionPath      = "/admin/promotion" // moving pupils up at the end of the school year
 	schedulePath       = "/admin/schedule"

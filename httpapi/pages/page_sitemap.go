@@ -58,8 +58,8 @@ var siteMap = []menuSection{
 
 	{menu: settingsTab, key: "school", pages: []menuPage{
 		{
-			item:  ui.HubItem{Key: "profile", Href: profilePath, Icon: "school"},
-			parts: []string{paramsPath, firstDayPath, letterheadPath, placesPath, limitsPath},
+			item:  ui.HubItem{Key: "profile", Href: paramsPath, Icon: "school"},
+			parts: []string{firstDayPath, letterheadPath, placesPath, limitsPath},
 		},
 		{item: ui.HubItem{Key: "gateway", Href: gatewayPath, Icon: "chat"}},
 		{

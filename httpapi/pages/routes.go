@@ -77,7 +77,7 @@ func (s *Site) Routes() []auth.Route {
 		s.hoursRoutes(),
 		s.bellRoutes(),
 		s.calendarRoutes(),
-		s.profileRoutes(),
+		s.accessRoutes(),
 		s.placesRoutes(),
 		s.letterheadRoutes(),
 		s.paramsRoutes(), s.firstDayRoutes(),

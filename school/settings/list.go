@@ -7,7 +7,7 @@ import (
 )
 
 // All has one row for each setting, in the order of the page. The form, its errors and the list of changes follow from
-// the rows. A new row needs only the texts param.NAME and explain.NAME.
+// the rows. A new row needs the text param.NAME and, unless it is a plain checkbox, explain.NAME.
 //
 // A value that the state machine reads in a decision is a field of [attendance.Params]. Any other is a [Switch]. Adding
 // a switch needs no new command level.

@@ -151,21 +151,21 @@ func TestFirstDayHasItsOwnForm(t *testing.T) {
 	s := newSchool(t)
 	s.must(adminID, "PATCH /settings", `{"counts_from":"undecided"}`)
 	wantAbsent(t, s.page(adminID, "/admin/params"), `name="counts_from"`)
-	s.wantWords(adminID, "/admin/profile", "Attendance counts from not chosen yet")
+	s.wantWords(adminID, "/admin/params", "First day that counts not chosen yet")
 	wantParts(t, s.posted(path, "counts_from=besok", http.StatusBadRequest), `id="wrong-counts_from"`, `value="besok"`)
 
 	// A coming day is saved at once, and the other settings leave it alone.
 	s.form(adminID, path, "counts_from="+tuesday, http.StatusSeeOther)
 	s.form(adminID, "/admin/params", s.settingsForm()+"&school_name=B&step=apply", http.StatusSeeOther)
 	wantParts(t, s.page(adminID, path), `value="`+tuesday+`"`)
-	s.wantWords(adminID, "/admin/profile", "Attendance counts from 24 Nov 2026")
+	s.wantWords(adminID, "/admin/params", "First day that counts 24 Nov 2026")
 
 	// A change of past days is confirmed first.
 	s.form(adminID, path, "counts_from="+lastFriday, http.StatusOK)
 	s.wantLetters(budiID, lastFriday, "no_school")
 	s.confirm(adminID, path, "always=true")
 	s.wantLetters(budiID, lastFriday, unknown)
-	s.wantWords(adminID, "/admin/profile", "Attendance counts from every day")
+	s.wantWords(adminID, "/admin/params", "First day that counts every day")
 }
 
 func TestSchoolInUseAndDemoKeepTheirFirstPage(t *testing.T) {

@@ -459,7 +459,7 @@ func TestParamsPage(t *testing.T) {
 	}
 	page := w.wantPage(w.get(adminID, "/admin/params"), http.StatusOK, `name="window" type="number" min="0" step="1" required value="5"`, "Asia/Makassar", " WIB")
 	seen := seenField.FindStringSubmatch(page)[1]
-	wantParts(t, page, `<details class="advanced">`)
+	wantParts(t, page, `id="advanced">`)
 	start := params()
 	before := w.node.proposals()
 
@@ -503,7 +503,7 @@ func TestParamsPage(t *testing.T) {
 		refused := w.postForm(adminID, "/admin/params", strings.Replace(paramsForm, from, to, 1)+"&step=apply")
 		page := w.wantPage(refused, http.StatusBadRequest, fmt.Sprintf(`id="wrong-%s"`, field))
 		if field != "time_zone" {
-			wantParts(t, page, `<details class="advanced" open>`)
+			wantParts(t, page, `id="advanced" open>`)
 		}
 		if w.node.proposals() != before {
 			t.Errorf("%s was proposed", change)

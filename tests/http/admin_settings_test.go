@@ -62,6 +62,25 @@ func TestOneFormChangesParametersAndOnlyTheSwitchesThatWereTouched(t *testing.T)
 	wantParts(t, s.page(adminID, "/admin/params"), `required value="6"`)
 }
 
+func TestSettingsShowThreeSwitchesAndFoldTheRest(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	page := s.page(adminID, "/admin/params")
+	_, daily, _ := strings.Cut(page, `id="daily"`)
+	daily, _, _ = strings.Cut(daily, "<details")
+	wantParts(t, daily, `name="gate"`, `name="check_out"`, `name="staff_attendance"`)
+	if n := strings.Count(daily, `type="checkbox"`); n != 3 || strings.Contains(daily, "<p") {
+		t.Errorf("want three switches without a paragraph: %s", daily)
+	}
+	wantAbsent(t, page, " open>")
+	wantParts(t, page, `href="/admin/first-day"`, `href="/admin/letterhead"`, `href="/admin/places"`,
+		`href="/admin/limits"`, `href="/admin/checklist"`)
+
+	// A mistake opens its section.
+	typed := s.settingsForm() + "&school_name=" + strings.Repeat("x", 201)
+	wantParts(t, s.posted("/admin/params", typed, http.StatusBadRequest), `id="general" open>`, `id="rules">`)
+}
+
 func TestExistingSchoolIsOfferedTheWiderPermissionsOnce(t *testing.T) {
 	t.Parallel()
 	for answer, want := range map[string]bool{"yes": true, "no": false} {

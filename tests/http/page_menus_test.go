@@ -81,12 +81,12 @@ func TestEachFormerPageLeadsToItsPlace(t *testing.T) {
 		"/admin":      "/dashboard /desk /at-risk /timesheets /teaching/journal /records /doubts /admin/checklist",
 		"/admin/data": "/admin/people /admin/groups /admin/duties /admin/promotion",
 		"/admin/settings": "/admin/gateway /admin/tokens /admin/machines /cluster /admin/queue /online /admin/clock " +
-			"/admin/backups /admin/audit /admin/journal /admin/export",
-		"/admin/people":  "/admin/people/import /admin/cards",
-		"/admin/profile": "/admin/params /admin/letterhead /admin/places /admin/limits",
-		"/admin/access":  "/admin/address /admin/home",
-		"/cluster":       "/admin/servers/add",
-		"/admin/export":  "/api/docs",
+			"/admin/backups /admin/audit /admin/journal /admin/export /admin/params",
+		"/admin/people": "/admin/people/import /admin/cards",
+		"/admin/params": "/admin/letterhead /admin/places /admin/limits",
+		"/admin/access": "/admin/address /admin/home",
+		"/cluster":      "/admin/servers/add",
+		"/admin/export": "/api/docs",
 	} {
 		for path := range strings.FieldsSeq(paths) {
 			if to := s.get(adminID, path).Header.Get("Location"); to != "" {

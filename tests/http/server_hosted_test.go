@@ -83,7 +83,7 @@ const hostedAreas = `
 /admin/checklist /admin/data /admin/duties /admin/first-day /admin/gateway /admin/groups /admin/hours /admin/imports
 /admin/journal /admin/leavers /admin/letterhead
 /admin/limits /admin/links /admin/machine-files /admin/machines /admin/new-rules
-/admin/not-taken /admin/params /admin/people /admin/places /admin/profile /admin/promotion /admin/queue
+/admin/not-taken /admin/params /admin/people /admin/places /admin/promotion /admin/queue
 /admin/restored /admin/schedule /admin/settings /admin/time /admin/today /admin/tokens /agenda /api
 /api/v1/assignments /api/v1/earlier-totals /api/v1/events
 /api/v1/at-risk /api/v1/attendances /api/v1/backup /api/v1/bells /api/v1/checkins /api/v1/closings

@@ -63,7 +63,7 @@ func ofForms(s *source) map[string]values {
 		"letterhead.*": s.among(templates, "above address"),
 		"logo.*":       s.from(pages, "logoErrors"),
 
-		"explain.*": named,
+		"explain.*": named.but("gate check_out staff_attendance photos no_requests"),
 		"param.*":   named,
 		"unit.*":    s.from(settings, "Units", "seconds", "Value.Unit").and(s.among(rules, "always undecided")),
 	}

@@ -2,17 +2,6 @@ package ui
 
 import "strings"
 
-// Profile is the page with the settings that apply to the whole school. It shows the letterhead in its [Frame].
-type Profile struct {
-	Params Params
-	Places []Place // the school's areas
-	// Limits contains the numbers of absences or late arrivals from which a pupil counts as at risk, named by their
-	// form fields. A limit of 0 is off.
-	Limits []Tally
-
-	Counting Counting // the day from which attendance counts; see [FirstDay]
-}
-
 // Access is the page with the school's address, and with its settings for access from the internet.
 type Access struct {
 	Address Address
