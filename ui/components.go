@@ -11,9 +11,8 @@ type Components struct {
 	Icons   []string
 	Members []Member // one person for each attendance code, such as present or sick
 	Cards   []Card   // summaries of a class's attendance
-	Chart   *Chart
-	Fresh   Live // the status of a live page whose data is up to date
-	Stale   Live // the status of a live page whose data may be old
+	Fresh   Live     // the status of a live page whose data is up to date
+	Stale   Live     // the status of a live page whose data may be old
 }
 
 // NewComponents returns the page with its sample data.
@@ -27,8 +26,6 @@ func NewComponents() Components {
 			{ID: 2, Name: "X-2", Cells: slices.Repeat([]Code{Present}, 32), IsSample: true},
 			{ID: 3, Name: "X-3", IsSample: true},
 		},
-		// The keys are minutes of the day: 400 is 06:40.
-		Chart: NewChart(map[int]uint64{400: 1, 409: 3, 410: 8, 411: 14, 412: 9, 413: 4, 420: 1}),
 		Fresh: Live{Now: at, AsOf: at},
 		Stale: Live{Now: at, AsOf: at, Stale: true},
 	}

@@ -1,7 +1,6 @@
 package ui
 
 import (
-	"maps"
 	"slices"
 	"time"
 )
@@ -43,8 +42,7 @@ type Dashboard struct {
 	Classes []Card // most missing first
 	Others  []Card // departments
 	Staff   StaffToday
-	Chart   *Chart // nil before the first arrival
-	Rows    []Row  // newest first
+	Rows    []Row // newest first
 
 	// Disputed lists the pupils about whom two teachers disagree.
 	Disputed []Link
@@ -132,34 +130,4 @@ type StaffMember struct {
 	Href string
 	// Reason is the reason for the person's leave, as the API names it, or "".
 	Reason string
-}
-
-// Chart shows the number of arrivals in each minute.
-type Chart struct {
-	// Bars contains the number of arrivals in each minute from From to To.
-	Bars     []uint64
-	From, To time.Time
-	Peak     time.Time // first minute with the most arrivals
-	Max      uint64    // arrivals at Peak
-}
-
-// minBars keeps the first bars of a day narrow.
-const minBars = 30
-
-// NewChart returns the chart of arrivals by minute of the day, or nil if there are none.
-func NewChart(arrivals map[int]uint64) *Chart {
-	minutes := slices.Sorted(maps.Keys(arrivals))
-	if len(minutes) == 0 {
-		return nil
-	}
-	first := minutes[0]
-	last := max(minutes[len(minutes)-1], first+minBars)
-	at := func(minute int) time.Time { return time.Time{}.Add(time.Duration(minute) * time.Minute) }
-	c := &Chart{From: at(first), To: at(last)}
-	for minute := first; minute <= last; minute++ {
-		c.Bars = append(c.Bars, arrivals[minute])
-	}
-	c.Max = slices.Max(c.Bars)
-	c.Peak = at(first + slices.Index(c.Bars, c.Max))
-	return c
 }

@@ -87,9 +87,8 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	part("group", "members", f, ui.Group{Live: live, Count: count, Roll: roll})
 	part("empty group", "members", f, ui.Group{})
 	cards := []ui.Card{{Count: count, ID: 3, Name: "<Ani>", Cells: []ui.Code{ui.Present, ui.NotYet}}, {ID: 4, Name: "X-2"}}
-	chart := ui.NewChart(map[int]uint64{415: 3, 417: 5, 418: 5})
 	keep("dashboard", f, ui.Dashboard{
-		Live: live, Summary: ui.Summary{Count: count}, Classes: cards, Others: cards, Chart: chart, Rows: rows,
+		Live: live, Summary: ui.Summary{Count: count}, Classes: cards, Others: cards, Rows: rows,
 	})
 	keep("wall", signedOut, ui.Wall{Live: live, Summary: ui.Summary{Count: count}, School: "<Ani>", Classes: cards})
 	wanted := []ui.UntakenClass{
@@ -193,7 +192,6 @@ func TestPagesRenderInBothLanguages(t *testing.T) {
 		id["accepted "]: {"Datang 06.58", "Disahkan, nomor 46"},
 		en["accepted "]: {"Arrived 06:58"}, id["accepted of_tomorrow"]: {"of_tomorrow"},
 		id["group"]:     {"1 dari 2 sudah datang", "pulang 07.58"},
-		en["dashboard"]: {`d="M0 0v-3M2 0v-5M3 0v-5"`, "Peak 06:57: 5 per minute"},
 		en["history"]:   {"/history?cursor=1.2.3"},
 		id["unknown "]:  {"tidak akan tercatat dua kali", "Coba lagi"},
 		en["no quorum"]: {"Too few servers are responding: nothing can be recorded for now."},

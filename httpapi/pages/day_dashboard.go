@@ -30,7 +30,7 @@ func (s *Site) dashboardRoutes() []auth.Route {
 	}
 }
 
-// readDashboard reads the day so far. The chart covers the whole school, and the rest what the caller may see.
+// readDashboard reads the day so far, for the people whom the caller may see.
 func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 	needsDuty := r.query.Flag("duty") // With this flag, an open page gets an error once the duty ends.
 	var today attendance.Day
@@ -88,10 +88,7 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		d.Classes, d.Others = cardsOf(r, classes), cardsOf(r, others)
 		omitManyCells(d)
 		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing(), a.Missing()) })
-		// d.Rolls is set if the school relies on roll calls instead of check-ins, so there are no arrivals to chart.
-		if d.Rolls == nil {
-			d.Chart = ui.NewChart(arrivalsSince(tx, since, day))
-		} else {
+		if d.Rolls != nil { // The school relies on roll calls instead of check-ins.
 			d.Rolls.IsPartial = !tx.ToView(day.Only()).Everyone()
 		}
 		d.Rows, err = latestRows(tx.ToView(day.Only()), since, day)
@@ -266,20 +263,6 @@ func oneIf(yes bool) int {
 
 // maxLatestRows bounds the list of records on the dashboard.
 const maxLatestRows = 5
-
-// arrivalsSince returns the number of arrivals in each minute of day. If since is on the previous day, it includes the
-// arrivals from then on, with negative minutes: 23:50 is -10.
-func arrivalsSince(tx *access.Scope, since attendance.Millis, day attendance.Day) map[int]uint64 {
-	arrivals := tx.Stats(day).Minutes[attendance.In]
-	if before, first := tx.Params().Zone.Day(since); before < day {
-		for minute, n := range tx.Stats(before).Minutes[attendance.In] {
-			if minute >= first {
-				arrivals[minute-int(attendance.DayMinutes)] = n
-			}
-		}
-	}
-	return arrivals
-}
 
 // latestRows returns the latest check-ins and check-outs from a time until the end of a day.
 func latestRows(tx *access.Scope, since attendance.Millis, day attendance.Day) ([]ui.Row, error) {

@@ -54,6 +54,25 @@ func TestDashboardUpdatesInPlace(t *testing.T) {
 	p.await("document.querySelectorAll('.sheet[open] .persons li').length === 3")
 }
 
+func TestOverviewOnAPhoneShowsClassesBeforeRisksAndCheckIns(t *testing.T) {
+	t.Parallel()
+	b := requireBrowser(t)
+	demo := startDemo(t, harness.DemoOptions{History: 30})
+	defer demo.Close()
+	p := newTab(t, newDevice(t, b, chromium.Phone), demo.Client.Base)
+	p.signIn(demo.account(t, "admin"))
+	demo.checkIn(t, demo.students[0], "in")
+	p.open("/dashboard")
+	p.await("document.querySelector('#arrivals li')?.checkVisibility() && document.querySelector('#at-risk')")
+
+	const order = `["arrivals", "at-risk", "classes", "sync"].map((id) => document.getElementById(id))
+		.filter((e) => e.checkVisibility())
+		.sort((a, b) => a.getBoundingClientRect().top - b.getBoundingClientRect().top).map((e) => e.id).join(" ")`
+	if got, want := value[string](p, order), "sync classes at-risk arrivals"; got != want {
+		t.Errorf("the page shows %q, want %q", got, want)
+	}
+}
+
 // replayBoard answers the next request for the dashboard with an earlier response, as a node does that is cut off.
 // The request after it shows that the page has processed the response.
 const replayBoard = `new Promise((done) => {

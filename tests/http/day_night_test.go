@@ -51,7 +51,7 @@ func TestPagesShowTheRunningNightBesideTheNewDay(t *testing.T) {
 	s.wantRows(adminID, "/groups/2?show=all", "person-5: Citra Due later – S I")
 	wantParts(t, wordsOf(s.page(teacherID, "/groups/1")), night)
 	wantParts(t, wordsOf(s.page(adminID, "/dashboard")),
-		"1 of 2 pupils came", night+" : X-1", "Peak 21:55", "Ani 21:55:00")
+		"1 of 2 pupils came", night+" : X-1", "Ani 21:55:00")
 	wantParts(t, wordsOf(s.page(adminID, "/desk")), "1 on time 1 absent 1 due later", night)
 	wantParts(t, wordsOf(s.page(aniID, "/today")), "H Present 21:55 22:00–06:00")
 	if got := s.letters(""); got != "present, absent, not_yet" {
