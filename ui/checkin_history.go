@@ -40,8 +40,6 @@ type Month struct {
 	Totals []Total
 	// Late is the sum of the minutes by which the person was late.
 	Late int
-	// Coverage says from which day the totals count, if they do not cover the whole month.
-	Coverage Counting
 }
 
 // MonthDay is a cell of a Month.

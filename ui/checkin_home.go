@@ -39,6 +39,12 @@ func (h Home) Prefix() string {
 	return "/n/" + h.Node
 }
 
+// NeedsNoTap reports whether the first button would only repeat the user's arrival. The page then shows it small.
+func (h Home) NeedsNoTap() bool {
+	m := h.Today.Mark
+	return h.Today.Next == "in" && m != nil && m.Code.IsAttending() && m.Out.IsZero()
+}
+
 // Tap is a button that checks in or out.
 type Tap struct {
 	Kind string // "in" or "out"

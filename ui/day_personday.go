@@ -66,12 +66,11 @@ func (d PersonDay) LeaveButtons() LeaveButtons { return LeaveButtons{Path: d.Bac
 type Semester struct {
 	Dates
 	// Totals counts the days by attendance code. It omits the codes that no day has.
-	Totals []Total
-	// Coverage says from which day the totals count, if they do not cover the whole semester.
-	Coverage  Counting
-	IsCurrent bool
-	IsExtract bool   // the user may see only some of the days
-	Sheet     string // URL of the sheet to print; "" on the pupil's own page, and for staff
+	Totals      []Total
+	IsUncounted bool // no day of the semester counts
+	IsCurrent   bool
+	IsExtract   bool   // the user may see only some of the days
+	Sheet       string // URL of the sheet to print; "" on the pupil's own page, and for staff
 }
 
 // FixForm is the form that corrects one session.

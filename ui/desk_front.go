@@ -25,8 +25,7 @@ type DeskBoard struct {
 	Cards []UnknownCard
 	// AllCards is the number of such check-ins. Cards may omit some.
 	AllCards int
-	Uncalled []Choice // classes without a roll call
-	Disputed []Link   // pupils about whom two teachers disagree
+	Disputed []Link // pupils about whom two teachers disagree
 	// Untaken lists the classes whose session is running, and whose attendance is not taken.
 	Untaken []Untaken
 	// Gaps lists the classes for which no lesson is entered in the running period.

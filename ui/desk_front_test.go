@@ -41,7 +41,7 @@ func deskPages() map[string]any {
 	list := ui.DeskList{Count: 99, Rows: pupils, Batches: batches}
 	untold := &ui.UntoldRow{Told: ui.Told{Status: "failed"}, Name: bad, Class: bad, OtherDay: at}
 	board := ui.DeskBoard{
-		Query: bad, Found: pupils, MoreFound: true, Uncalled: []ui.Choice{{ID: 1, Name: bad}}, AbsentTold: 1,
+		Query: bad, Found: pupils, MoreFound: true, AbsentTold: 1,
 		LateList: list, AbsentList: list, NotYetList: list, LeaveList: list, EarlyList: list, TeacherList: list,
 		NotesList: list, OtherList: list, AllActions: 99,
 		Actions: []ui.DeskAction{

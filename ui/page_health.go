@@ -25,6 +25,16 @@ type Warning struct {
 	NamesCards bool
 }
 
+// joinReminders returns the warnings to show. The reminders of several setup steps, which all concern the backups,
+// become one warning.
+func joinReminders(all []Warning) []Warning {
+	others := slices.DeleteFunc(slices.Clone(all), func(w Warning) bool { return w.Step != "" })
+	if len(all)-len(others) < 2 {
+		return all
+	}
+	return append(others, Warning{Key: "backup_setup", Href: "/admin/backups"})
+}
+
 // Text returns the description of the problem.
 func (w Warning) Text(lang Lang) string { return w.textOf(lang, w.textKey()) }
 

@@ -19,7 +19,8 @@ type PersonPage struct {
 	NeedsDepartment  bool // a card can be printed only after this member of staff has joined a department
 	// GeneratedLogin is the user name that was generated for the person, and printed with their password. It may be "".
 	GeneratedLogin string
-	HasCard        bool
+	HasCard        bool // the person has a printed card
+	HasBadge       bool // the person has a card of any kind, or a machine PIN
 
 	MayResetPassword, HasPassword bool
 

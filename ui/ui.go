@@ -196,6 +196,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"tally":      func(name string, count int) Tally { return Tally{name, count} },
 		"share":      newShareButton,
 		"pair":       func(key string, at time.Time) dated { return dated{key, at} },
+		"joined":     joinReminders,
 		"warning":    func(w Warning) string { return w.textOf(lang, shown(w.textKey())) },
 	}
 }

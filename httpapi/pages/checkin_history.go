@@ -40,9 +40,7 @@ func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(
 	if err != nil {
 		return nil, err
 	}
-	month := drawMonth(tx, person.AsShown(tx.ReadTx).Verdict, visible, current, link, linkDays)
-	month.Coverage = uiCoverage(person.Facts.Coverage(days, 0))
-	return month, nil
+	return drawMonth(tx, person.AsShown(tx.ReadTx).Verdict, visible, current, link, linkDays), nil
 }
 
 // drawMonth returns the calendar of a month, from a person's computed attendance and visible days.
@@ -148,7 +146,7 @@ func readOwnMonth(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	if d.Month, err = readMonth(tx, user, day, link, false); err != nil || tx.Viewer.Role != attendance.Student {
 		return err
 	}
-	if d.Semester, err = readSemesterBeside(tx, user, day, d.Month); err != nil {
+	if d.Semester, err = readSemesterTotals(tx, user, day); err != nil {
 		return err
 	}
 

@@ -216,7 +216,7 @@ func (p personDay) readSemester(tx *access.Scope, d *ui.PersonDay) (err error) {
 	if d.Month == nil {
 		return nil
 	}
-	if d.Semester, err = readSemesterBeside(tx, p.user.ID, p.day, d.Month); err != nil {
+	if d.Semester, err = readSemesterTotals(tx, p.user.ID, p.day); err != nil {
 		return err
 	}
 	if p.user.Role == attendance.Student {
@@ -225,21 +225,18 @@ func (p personDay) readSemester(tx *access.Scope, d *ui.PersonDay) (err error) {
 	return nil
 }
 
-// readSemesterBeside returns a person's totals in the semester of day, for a page that also shows month. If both would
-// show the same notice "attendance counts from this date", it removes the notice from month.
-func readSemesterBeside(tx *access.Scope, user uint64, day attendance.Day, month *ui.Month) (ui.Semester, error) {
+// readSemesterTotals returns a person's totals in the semester of day.
+func readSemesterTotals(tx *access.Scope, user uint64, day attendance.Day) (ui.Semester, error) {
 	sum, err := recap.ReadPersonTotals(tx, user, day)
 	if err != nil {
 		return ui.Semester{}, err
 	}
 
-	days := recap.Semester(day)
+	days, coverage := recap.Semester(day), uiCoverage(sum.Coverage)
 	semester := ui.Semester{
-		Dates: ui.Dates{First: days.Since.Time(), Last: (days.Until - 1).Time()}, Coverage: uiCoverage(sum.Coverage),
-		IsCurrent: days == recap.Semester(tx.Today()), IsExtract: sum.IsExtract,
-	}
-	if !semester.IsExtract && semester.Coverage == month.Coverage {
-		month.Coverage = ui.Counting{}
+		Dates:       ui.Dates{First: days.Since.Time(), Last: (days.Until - 1).Time()},
+		IsUncounted: coverage.NotYet && coverage.From.IsZero(),
+		IsCurrent:   days == recap.Semester(tx.Today()), IsExtract: sum.IsExtract,
 	}
 	for _, code := range []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent, attendance.Late} {
 		if n := sum.Totals[code]; n > 0 {

@@ -77,7 +77,7 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 				return err
 			}
 		}
-		d.Uncalled, d.Disputed = uncalled(classes), disputedIn(tx, classes...)
+		d.Disputed = disputedIn(tx, classes...)
 		// Read the lists of people. The printed report (IsWhole) omits the guardians' numbers.
 		rolls := slices.Concat(classes, others)
 		b.tooMany = d.IsWhole
@@ -97,17 +97,6 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 	}
 	d.Messages, err = s.readNoticeLine(r, statuses)
 	return hours, err
-}
-
-// uncalled returns the classes whose roll call is optional and has not been taken, in a school with a gate. It omits a
-// class whose session opens later. [untakenNow] returns the classes that need a roll call.
-func uncalled(classes []register.Roll) (all []ui.Choice) {
-	for _, roll := range classes {
-		if !roll.NoGate && roll.CalledAt == 0 && roll.IsDue() && !roll.IsWanted() {
-			all = append(all, ui.Choice{ID: roll.Group.ID, Name: roll.Group.Name})
-		}
-	}
-	return all
 }
 
 // search finds people by name or number. It searches the missing people first and separately, so that many matches who

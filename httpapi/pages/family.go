@@ -233,15 +233,11 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 
 	href := func(day attendance.Day) string { return address(d.Path, "date", day.String()) + "#month" }
 	d.Month = drawMonth(tx, child.Verdict, attendance.DaySet{child.Days}, day, href, false)
-	d.Month.Coverage = uiCoverage(child.Coverage(day.Month()))
 	d.Objectable = objectableDays(child, day.Month())
 	semester := recap.Semester(today)
 	soFar := attendance.DayRange{Since: semester.Since, Until: today + 1}
 	totals := child.Totals(soFar)
 	d.Coverage = uiCoverage(child.Coverage(soFar))
-	if d.Month.Coverage == d.Coverage { // The semester's card already shows the same notice.
-		d.Month.Coverage = ui.Counting{}
-	}
 	d.Semester = uiDates(attendance.Dates{First: semester.Since, Last: semester.Until - 1})
 	d.SemesterTotals = semesterTotalsOf(totals, limits)
 	d.Unknown = ui.Total{Code: ui.Unknown, Halves: int(totals[attendance.Unknown])}

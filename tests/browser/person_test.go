@@ -45,7 +45,7 @@ func TestAdministratorFinishesWeeklyTasksWithinFiveTaps(t *testing.T) {
 	const isDone = `document.readyState === "complete" && document.querySelector("main > .done")`
 
 	findPupil()
-	tap(`a.row[href$="/card"]`, `form[action$="/card"] button`)
+	tap("#slips > summary", `a.row[href$="/card"]`, `form[action$="/card"] button`)
 	p.await(isDone)
 	if card := p.scanPrint(); len(lost) != 1 || len(card) != 1 || card[0] == lost[0] {
 		t.Errorf("the card %q was replaced by %q", lost, card)
@@ -54,7 +54,7 @@ func TestAdministratorFinishesWeeklyTasksWithinFiveTaps(t *testing.T) {
 	// The first slip creates the password, and the second resets it.
 	for _, selectors := range [][]string{{"#reset button"}, {"#reset summary", "#reset button"}} {
 		findPupil()
-		tap(selectors...)
+		tap(append([]string{"#slips > summary"}, selectors...)...)
 		p.await(isDone)
 	}
 	if got, want := p.scanPrint(), []string{p.base + "/?login=siswa.contoh"}; !slices.Equal(got, want) {

@@ -249,8 +249,8 @@ func TestHomeShowsOnlyFailuresOfBackupsAboveTheSteps(t *testing.T) {
 
 	above, below, _ := strings.Cut(w.englishPage("/admin"), `id="checklist"`)
 	wantParts(t, above, "backup_failed")
-	wantAbsent(t, above, "same_disk", "no_sheet", texttest.English(t, "health.good"))
-	wantParts(t, below, "same_disk", "no_sheet")
+	wantAbsent(t, above, "same_disk", "no_sheet", "backup_setup", texttest.English(t, "health.good"))
+	wantParts(t, below, "backup_setup")
 }
 
 func TestOpenBackupStepIsShownOnceOnHomeAndInNoHeader(t *testing.T) {

@@ -376,7 +376,6 @@ func TestMonthThatWasClosedWithoutUnknownAttendanceCodesKeepsItsSheet(t *testing
 	} {
 		wantAbsent(t, wordsOf(s.page(adminID, path)),
 			texttest.Phrase(t, "board.roll_wanted", "not taken"), texttest.Phrase(t, "untaken.day", "No roll"),
-			texttest.Phrase(t, "desk.uncalled", "without a roll"),
 			texttest.Phrase(t, "tallied.unknown", "not marked"),
 			texttest.Phrase(t, "summons.not_taken", "Not recorded"))
 	}

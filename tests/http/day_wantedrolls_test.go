@@ -77,7 +77,7 @@ func TestWithoutAGateLeaveAndPhonesAreNoRollCall(t *testing.T) {
 	s.wantWords(principalID, "/groups/1/members", "Roll not taken yet",
 		"!"+texttest.Phrase(t, "group.tally", "have arrived"))
 	s.wantWords(principalID, "/groups?show=away", "!Budi")
-	s.wantWords(adminID, "/desk", "No roll yet for 1 class", "!"+texttest.Phrase(t, "desk.uncalled", "without a roll"))
+	s.wantWords(adminID, "/desk", "No roll yet for 1 class")
 }
 
 func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {

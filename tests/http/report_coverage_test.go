@@ -2,7 +2,6 @@ package http_test
 
 import (
 	"net/http"
-	"strings"
 	"testing"
 
 	"github.com/hadir-school/hadir/tests/texts/texttest"
@@ -22,21 +21,13 @@ func TestEveryReportNamesItsFirstCountedDay(t *testing.T) {
 	for _, path := range pages {
 		s.wantWords(adminID, path, "!"+texttest.Phrase(t, "coverage.since", "Counted only"))
 	}
-	// A person's page also shows the semester, which began before the class.
-	month := func() string {
-		_, calendar, _ := strings.Cut(s.page(adminID, "/people/3/days/"+monday), `id="month"`)
-		return calendar
-	}
-	wantNone(t, month(), texttest.Phrase(t, "coverage.since", "Counted only"))
 
 	s.must(adminID, "PATCH /settings", `{"counts_from":"2026-11-17"}`)
 	for _, path := range pages {
 		s.wantWords(adminID, path, countedSince)
 	}
-	if n := strings.Count(s.page(adminID, "/people/3/days/"+monday), countedSince); n != 1 {
-		t.Errorf("a person's page says %d times from when it counts", n)
-	}
-	s.wantWords(adminID, "/people/3/days/"+monday, countedSince+" November 2026")
+	s.wantWords(adminID, "/people/3/days/"+monday, "!"+countedSince) // A pupil's page is not a report.
+	s.wantWords(aniID, "/history", "!"+countedSince)
 	s.wantWords(adminID, "/people/3/summons", "17 November 2026", "!1 July 2026")
 	reports := []string{"/recap?view=report_card", "/timesheets?user_id=3", "/at-risk?", "/lessons?group_id=1"}
 	for _, path := range reports {

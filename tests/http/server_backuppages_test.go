@@ -212,7 +212,7 @@ func TestServerThatWasOffGetsTimeForItsBackup(t *testing.T) {
 func TestSkippedStepEndsItsWarning(t *testing.T) {
 	t.Parallel()
 	w, k := withKeeper(t)
-	const warning = "Choose a USB disk, or add a server."
+	const warning = "The backups are only on the same disk"
 	k.set(nil, backup.Report{Node: "n1", Result: backup.Result{Good: clocktest.Start, SameDisk: true}})
 	w.englishPage("/admin", warning)
 	w.wantDone(w.englishForm("/admin/checklist", "aside=backup"), "/admin/checklist", "step_skipped")
@@ -312,7 +312,7 @@ func TestRemindersBeginWithTheFirstBackupOfARealSchool(t *testing.T) {
 	wantAbsent(t, w.englishPage("/admin"), "same_disk", "no_sheet")
 
 	k.set(nil, backup.Report{Node: "n1", Result: backup.Result{Good: clocktest.Start, SameDisk: true}})
-	w.englishPage("/admin", "same_disk", "no_sheet")
+	wantAbsent(t, w.englishPage("/admin", "backup_setup"), "same_disk", "no_sheet") // Both share one banner.
 	w.config.Backups.IsSample = true
-	wantAbsent(t, w.englishPage("/admin"), "same_disk", "no_sheet")
+	wantAbsent(t, w.englishPage("/admin"), "backup_setup", "same_disk", "no_sheet")
 }

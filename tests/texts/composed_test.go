@@ -293,8 +293,8 @@ func ofServers(s *source) map[string]values {
 	statuses := s.from(replicas, "Decision").and(s.among(replicas, "queued failed"))
 	notices := s.among("demo", "unauthenticated not_found rate_limited cookies full")
 	return map[string]values{
-		"warning.*": findings,
-		"remedy.*":  findings,
+		"warning.*": findings.and(s.among("ui", "backup_setup")),
+		"remedy.*":  findings.and(s.among("ui", "backup_setup")),
 
 		"audience.*":      notices,
 		"audience.*.text": notices,
