@@ -385,6 +385,7 @@ func validContents(t *rapid.T) []Content {
 		Guardian{validID(t), Mother, validName(t), "6281234567890", Choice{}},
 		Guardian{validID(t), Father, validName(t), "6281234567890", Choice{anyBool(t), day, 2}},
 		Note{UserID: 7, Dates: Dates{day, day}, Code: Sick, State: Requested, ByGuardian: true, Announced: true},
+		Note{UserID: 7, Dates: Dates{day, day}, Code: Sick, State: Approved, PartOf: validID(t), Rest: Requested},
 		Link{UserID: validID(t), Change: LinkReplaced, Secret: linkAlphabet[:linkSecretLen]},
 		Link{UserID: validID(t), Change: LinkMissed, Secret: linkAlphabet[:linkSecretLen], Visitor: "a1b"},
 		Note{UserID: validID(t), Dates: Dates{day, day}, Code: Sick, State: Requested, ByGuardian: true},

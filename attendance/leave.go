@@ -19,6 +19,11 @@ import (
 // interval is the half-open range of minutes [from, until).
 type interval struct{ from, until Minute }
 
+// contains reports whether i includes every minute of other.
+func (i interval) contains(other interval) bool {
+	return i.from <= other.from && other.until <= i.until
+}
+
 // openEnd stands for infinity in an interval without a start or an end.
 const openEnd = 100 * DayMinutes
 

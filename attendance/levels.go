@@ -116,6 +116,9 @@ const (
 	LessonReportLevel = 20
 	// GapLevel adds Note.Gaps.
 	GapLevel = 20
+	// RequestLevel adds Note.Rest and Note.PartOf. A guardian can withdraw the coming days of an approved request, and
+	// a photo turns a refused note back into a request.
+	RequestLevel = 20
 	// ExpiredPhotoLevel keeps a change of a note from reviving its expired photo; see [Photo.IsExpired].
 	ExpiredPhotoLevel = 20
 	// EquipmentLevel records when a user first gets a card, a PIN or a password.

@@ -316,6 +316,7 @@ func (c Command) checkGuardian() error {
 	isChoice := guardian.UserID == c.Principal.ID && guardian.hasLayout3() && put.ID != 0
 	isLeave := note.UserID == c.Principal.ID && note.ByGuardian && (note.Code == Sick || note.Code == Excused)
 	isPhoto := c.Body.Op() == OpPutPhotoPart || c.Body.Op() == OpPutPhoto
+	isWithdrawal := note.State == Withdrawn || note.Rest == Withdrawn
 	switch {
 	case link.Change.isTry() && link.UserID == c.Principal.ID && c.Sender == Sender{}:
 		return nil
@@ -323,7 +324,7 @@ func (c Command) checkGuardian() error {
 		return errors.New("a guardian can only request leave for the own child")
 	case c.Sender == Sender{} || c.Sender != Sender{Session: c.Sender.Session, Secret: c.Sender.Secret}:
 		return errors.New("a guardian's request needs a session, without a role or epochs")
-	case isChoice, isPhoto, note.State == Requested && put.ID == 0, note.State == Withdrawn && put.ID != 0:
+	case isChoice, isPhoto, note.State == Requested && put.ID == 0, isWithdrawal && put.ID != 0:
 		// A request must be new (ID 0), and a withdrawal must name a stored request.
 		return nil
 	}

@@ -134,6 +134,12 @@ type Note struct {
 	Announced  bool // a confirmation of the guardian's request is to be sent to the guardians' phones
 
 	Gaps Gaps // the days within Dates that the note leaves out; none below GapLevel
+
+	// The following fields are zero below RequestLevel.
+	PartOf uint64 // id of the note from which this one was divided; see [Note.Origin]
+	// Rest is set only in a command. It makes an update divide the note: the days that the note loses become notes of
+	// their own, in this state.
+	Rest NoteState
 }
 
 // IsOneSpan reports whether the note is one continuous interval, instead of the same hours on each day. A SentHome note
@@ -185,9 +191,10 @@ func (n *Note) PlaceUntil() {
 // note's last change.
 func (n *Note) rank(seq uint64) uint64 { return cmp.Or(n.Rank, seq) }
 
-// Entered returns the note without the fields that the state machine sets.
+// Entered returns the note without the fields that the state machine sets, and without Rest.
 func (n Note) Entered() Note {
 	n.Batch, n.Rank = 0, 0
+	n.PartOf, n.Rest = 0, 0
 	return n
 }
 
@@ -263,7 +270,7 @@ func (n Note) check() error {
 	return cmp.Or(
 		n.CheckDates(), checkRange("session", n.Session, 0, MaxSessions), checkRange("code", n.Code, Late, OnDuty),
 		checkRange("state", n.State, Requested, Withdrawn), CheckText("text", n.Text, MaxText),
-		n.checkReason(), n.checkHours(), n.checkGaps(),
+		n.checkReason(), n.checkHours(), n.checkGaps(), n.checkRest(),
 	)
 }
 
@@ -322,10 +329,10 @@ func (n Note) canonLayout3(c codec) Content {
 	return n
 }
 
-func (n Note) hasLayout4() bool { return n.Gaps != "" }
+func (n Note) hasLayout4() bool { return n.Gaps != "" || n.PartOf != 0 || n.Rest != 0 }
 
 func (n Note) canonLayout4(c codec) Content {
-	c.fields((*string)(&n.Gaps))
+	c.fields((*string)(&n.Gaps), &n.PartOf, (*uint8)(&n.Rest))
 	return n
 }
 

@@ -43,8 +43,12 @@ func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
 	}
 
 	// Some fields are set by the state machine instead of the sender.
+	var rests []attendance.Note
 	if n, ok := b.Content.(attendance.Note); ok {
 		f.Content = a.storedNote(old, n)
+		if before, exists := old.Content.(attendance.Note); exists {
+			rests = before.Remainders(n)
+		}
 	}
 	if day, ok := b.Content.(attendance.SpecialDay); ok && a.level >= attendance.CalendarOrderLevel {
 		day.Rank = old.Order() // It is 0 for a new special day.
@@ -55,6 +59,9 @@ func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
 	}
 	if reason, err := a.checkFact(f); err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, b.ID, err)
+	}
+	if len(rests) > 0 {
+		return a.divideNote(old, f, rests)
 	}
 	return a.saveFact(typ, f)
 }

@@ -73,10 +73,9 @@ func (a *applier) admitGuardian() (attendance.Reason, error) {
 		return a.admitChoice(old, g)
 	}
 
-	// The command withdraws a request for leave. That may change only the state, and only of a pending request.
+	before, _ := old.Content.(attendance.Note)
 	note, _ := put.Content.(attendance.Note)
-	note.State = attendance.Requested
-	if old.Content != attendance.Content(note) {
+	if !a.isWithdrawal(before, note) {
 		return attendance.FactChanged, nil
 	}
 	return attendance.NoReason, nil

@@ -14,8 +14,12 @@ const mothersPhone = "6281234567890"
 var firstLink = attendance.Link{UserID: 2, Change: attendance.LinkIssued, Secret: strings.Repeat("a", 26)}
 
 // newFamily returns a state in which pupil 2 has a link and a guardian, and the request of that guardian.
-func newFamily(t *testing.T) (*client, attendance.Command) {
-	c := newPupils(t, attendance.Level)
+func newFamily(t *testing.T) (*client, attendance.Command) { return newFamilyAt(t, attendance.Level) }
+
+// newFamilyAt is like newFamily, at a command level.
+func newFamilyAt(t *testing.T, level uint32) (*client, attendance.Command) {
+	c := newPupils(t, level)
+	c.level = level
 	day := c.tap(3).Day
 	c.done(attendance.RotateSecret{Name: attendance.SessionSecret, Value: make([]byte, 32)})
 	c.done(guardianOf(2, "Wagiyem", mothersPhone))
@@ -61,7 +65,7 @@ func TestRequestOfAGuardianNeedsTheLinkAndTheNumber(t *testing.T) {
 	}
 }
 
-func TestGuardianWithdrawsOnlyAnOpenRequestAsItIs(t *testing.T) {
+func TestGuardianWithdrawsOnlyAnOwnRequestAsItIs(t *testing.T) {
 	c, request := newFamily(t)
 	put, _ := request.Body.(attendance.PutFact)
 	note, _ := put.Content.(attendance.Note)
@@ -80,7 +84,7 @@ func TestGuardianWithdrawsOnlyAnOpenRequestAsItIs(t *testing.T) {
 	withdraw(open, "", attendance.NoReason)
 	withdraw(c.do(sickOn(2, note.First, attendance.Requested))[0], "", attendance.FactChanged)
 	withdraw(c.do(sickOn(1, note.First, attendance.Requested))[0], "", attendance.FactChanged)
-	note.State = attendance.Approved
+	note.State = attendance.Refused
 	withdraw(c.do(attendance.PutFact{Content: note})[0], "", attendance.FactChanged)
 }
 

@@ -10,13 +10,13 @@ import (
 // general form of entered data. A batch is the same note for many people, as for a class trip. Each person has a
 // separate note, whose Batch is the id of the batch's first note.
 
-// storedNote returns n with the fields that the state machine sets: Batch and Rank. old is the version that n replaces,
-// or zero for a new note. A note that is edited on its own leaves its batch.
+// storedNote returns n with the fields that the state machine sets: Batch, Rank and PartOf. old is the version that n
+// replaces, or zero for a new note. A note that is edited on its own leaves its batch.
 //
 // Rank determines which of two overlapping notes applies. Log entries from before attendance.LeaveLevel set neither
 // field.
 func (a *applier) storedNote(old attendance.Fact, n attendance.Note) attendance.Note {
-	n = n.Entered() // Entered clears Batch and Rank.
+	n = n.Entered()
 	before, exists := old.Content.(attendance.Note)
 	if !exists || a.level < attendance.LeaveLevel {
 		return n
@@ -25,6 +25,7 @@ func (a *applier) storedNote(old attendance.Fact, n attendance.Note) attendance.
 		n.Batch = before.Batch
 	}
 	n.Rank = before.RankAfter(n, old.Seq, a.Meta().Seq+1)
+	n.PartOf = before.PartOf
 	return n
 }
 

@@ -65,6 +65,7 @@ func (a *applier) beginPhoto(
 }
 
 // putPhoto makes a photo visible once all of its parts have arrived, or removes it. The event names only the note.
+// A refused note awaits a decision again.
 func (a *applier) putPhoto(b attendance.PutPhoto) (attendance.Outcome, error) {
 	note, p, reason, err := a.changeablePhoto(b.NoteID)
 	if err != nil || reason != attendance.NoReason {
@@ -86,6 +87,9 @@ func (a *applier) putPhoto(b attendance.PutPhoto) (attendance.Outcome, error) {
 	}
 	p.State = attendance.PhotoStored
 	if err := a.savePhoto(p, note); err != nil {
+		return attendance.Outcome{}, err
+	}
+	if err := a.reopenRefused(note); err != nil {
 		return attendance.Outcome{}, err
 	}
 	return a.decidePhoto(attendance.PhotoAddedAction, b.NoteID)

@@ -177,6 +177,9 @@ func (w *writer) note(n attendance.Note) {
 	w.string("state", n.State.String())
 	w.string("text", n.Text)
 	w.flag("by_guardian", n.ByGuardian)
+	if n.PartOf != 0 {
+		w.uint("part_of", n.PartOf)
+	}
 	w.flag("continuous", n.Continuous)
 	w.flag("yields", n.Yields)
 	if n.From.Set {

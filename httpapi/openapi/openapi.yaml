@@ -6158,6 +6158,11 @@ components:
               first: {$ref: '#/components/schemas/Date', description: 'First day.'}
               last: {$ref: '#/components/schemas/Date', description: 'Last day.'}
         batch_id: {type: integer, description: Batch that contains the note; omitted for an individual note.}
+        part_of:
+          type: integer
+          description: >-
+            Request from which these days were divided, because only some of its days were decided or withdrawn. Other
+            notes omit the field.
         by_guardian:
           type: boolean
           description: True if a guardian requested the leave through the guardians' link; otherwise omitted.

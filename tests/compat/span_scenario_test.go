@@ -2,8 +2,8 @@ package compat_test
 
 import "github.com/hadir-school/hadir/attendance"
 
-// spans covers a note of one day that grows into one span and keeps its rank, a batch that yields, and a note
-// with a gap.
+// spans covers a note of one day that grows into one span and keeps its rank, a batch that yields, a note with a
+// gap, and a request that is divided.
 func (w *writer) spans() {
 	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Fajar", Role: attendance.Student, Active: new(true)}).ID
 	today := attendance.UTCDay(w.now)
@@ -23,4 +23,11 @@ func (w *writer) spans() {
 	letter := attendance.Note{UserID: pupil, Code: attendance.Sick, State: attendance.Approved}
 	letter.Dates, letter.Gaps = attendance.DatesOf(today+4, today+6)
 	w.mustDo(admin, "gaps", attendance.PutFact{Content: letter})
+
+	request := attendance.Note{UserID: pupil, Code: attendance.Sick, State: attendance.Requested}
+	request.Dates = attendance.Dates{First: today + 7, Last: today + 9}
+	sent := w.mustDo(admin, "request", attendance.PutFact{Content: request})
+	request.Dates = attendance.Dates{First: today + 8, Last: today + 8}
+	request.State, request.Rest = attendance.Approved, attendance.Requested
+	w.mustDo(admin, "divided", attendance.PutFact{ID: sent.ID, Seq: sent.Seq, Content: request})
 }

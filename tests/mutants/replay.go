@@ -94,6 +94,8 @@ var replayMutants = []mutant{
 	fold("calendar-order", "fsm/fact.go", "a.level >= attendance.CalendarOrderLevel"),
 	fold("lesson-report", "attendance/lesson.go", "level < LessonReportLevel"),
 	fold("expired-photo", "fsm/photo.go", "a.level >= attendance.ExpiredPhotoLevel"),
+	fold("approved-withdrawal", "fsm/request.go", "a.level >= attendance.RequestLevel"),
+	fold("letter-reopens", "fsm/request.go", "a.level < attendance.RequestLevel"),
 	fold("equipment", "fsm/people.go", "a.level < attendance.EquipmentLevel"),
 	fold("slip-expiry", "fsm/link.go", "a.level >= attendance.SlipLevel"),
 	fold("slip-upgrade-once", "fsm/link.go", "m.Level >= attendance.SlipLevel"),
