@@ -60,6 +60,8 @@ type AgendaBoard struct {
 	Calendar CalendarToday
 	// Decisions lists the teacher's own requests for leave that were decided recently.
 	Decisions []LeaveRequest
+	// StandIns lists the classes that the teacher will cover on later days.
+	StandIns []ComingStandIn
 
 	// Untaken lists the sessions whose attendance is not taken, the latest first.
 	Untaken      []Untaken

@@ -87,6 +87,13 @@ type Note struct {
 	Changed time.Time
 	// Acts lists the buttons that change the note's state.
 	Acts []NoteAct
+	// Offer is set if approving or refusing the request applies to only some of its days, or needs a reason.
+	Offer *NoteOffer
+	// Others lists the days of a request that the user is not asked to decide.
+	Others []NoteDays
+	// IsRecorded reports whether staff have recorded leave by hand for all days of an open or a refused request.
+	IsRecorded bool
+
 	Back string // see Subject
 	// StandIn is the URL at which the user names a substitute for the absent teacher, or "". If the note is a request,
 	// that form also approves it.

@@ -89,7 +89,7 @@ func deskPages() map[string]any {
 		"agenda": ui.Agenda{
 			Own: ui.OwnDay{In: at, Out: at}, Reviews: 1, Doubts: 1, Counsels: true,
 			Board: ui.AgendaBoard{
-				Requests: []ui.LeaveRequest{{Note: permit, Name: bad, IsClosed: true}},
+				Requests: []ui.LeaveRequest{{Note: permit, Name: bad}},
 				Classes: []ui.OwnClass{
 					{Card: ui.Card{Count: count, Name: bad}, Rows: pupils, MayCall: true}, {More: 1}, {},
 					{ByRoll: true, IsWanted: true, MayCall: true, StandIn: &ui.Covering{IsOwn: true, For: bad}},

@@ -100,13 +100,6 @@ type ComingDay struct {
 // Value returns the day as a form sends it.
 func (d ComingDay) Value() string { return d.Date.Format(time.DateOnly) }
 
-// FamilyRequest is a guardian's request for leave.
-type FamilyRequest struct {
-	Note
-	// SentAt is when a request that still awaits its decision was sent. It is zero if that is unknown.
-	SentAt time.Time
-}
-
 // FamilyChild is the page of a guardian with the history of one child.
 type FamilyChild struct {
 	Inputs
@@ -124,7 +117,7 @@ type FamilyChild struct {
 	// Skipped lists the lessons that the child has skipped on the finished days of the semester, the latest first.
 	Skipped []PupilLesson
 
-	Requests []Note
+	Requests []FamilyRequest
 	// Objectable lists the days of Month with an absence or a lateness, the latest first.
 	Objectable []FamilyDay
 

@@ -14,8 +14,6 @@ type LeaveRequest struct {
 	Name, Href string
 	// Class is the person's class, if the person is a pupil.
 	Class string
-	// IsClosed reports whether the request is still open, and includes days of a month whose reports are already final.
-	IsClosed bool
 	// IsMain reports whether the button that approves the request is the highlighted one on the page.
 	IsMain bool
 }
@@ -30,4 +28,17 @@ func (l OwnLeave) Answer() string {
 		return ""
 	}
 	return "requested_" + l.Requests[0].Decider
+}
+
+// NoteOffer contains the days of a request that the user decides.
+type NoteOffer struct {
+	Dates
+	NeedsReason bool // the days reach into a closed month
+}
+
+// NoteDays contains some days of a request. Unless they are recorded, they wait for the homeroom teacher or else for an
+// administrator.
+type NoteDays struct {
+	Dates
+	IsRecorded, IsWithTeacher bool
 }

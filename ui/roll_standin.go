@@ -50,3 +50,10 @@ type Candidate struct {
 	// stand-in.
 	Classes, Covered []string
 }
+
+// ComingStandIn is a teacher's own duty as a stand-in that has yet to begin.
+type ComingStandIn struct {
+	Dates
+	Class string
+	By    string // who has named her; "" if that is unknown
+}

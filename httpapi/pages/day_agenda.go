@@ -166,6 +166,10 @@ func readWantedRoll(tx *access.Scope, roll register.Roll, d *ui.Agenda) error {
 	if d.Board.Decisions, err = readDecisions(tx, nil); err != nil {
 		return err
 	}
+	d.Board.StandIns, err = readComingStandIns(tx)
+	if err != nil {
+		return err
+	}
 	d.Roll = &ui.RollCall{Inputs: d.Inputs, ID: roll.Group.ID}
 	d.Roll.Return, d.Roll.Title = firstPath, roll.Group.Name
 	return fillRollCall(tx, call, register.Answers{}, false, d.Roll)
@@ -248,6 +252,10 @@ func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 			return err
 		}
 		if d.Decisions, err = readDecisions(tx, d.Requests); err != nil {
+			return err
+		}
+		d.StandIns, err = readComingStandIns(tx)
+		if err != nil {
 			return err
 		}
 
@@ -359,7 +367,8 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 	for _, m := range members {
 		hasListedRequest := slices.ContainsFunc(m.Notes, func(note attendance.Fact) bool {
 			return slices.ContainsFunc(d.Requests, func(x ui.LeaveRequest) bool {
-				return x.ID == note.ID && x.State != attendance.Refused.String()
+				isVoid := x.State == attendance.Refused.String() || x.State == attendance.Withdrawn.String()
+				return x.ID == note.ID && !isVoid
 			})
 		})
 		isMissing := (m.Missing() && !m.ShowsUnknown()) || m.Skipping() || m.IsUnconfirmed() || b.isOutNow(m)

@@ -127,7 +127,7 @@ func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dash
 	}
 
 	needsStandIn := func(x ui.UntakenClass) bool { return x.HasLeave() && x.OffersStandIn() }
-	isOpen := func(x ui.LeaveRequest) bool { return x.State == attendance.Requested.String() && !x.IsClosed }
+	isOpen := func(x ui.LeaveRequest) bool { return x.State == attendance.Requested.String() }
 	if i := slices.IndexFunc(d.Untaken.Rows, needsStandIn); i >= 0 {
 		d.Untaken.Rows[i].IsMain = true
 	} else if i := slices.IndexFunc(d.ToDecide, isOpen); i >= 0 {

@@ -87,8 +87,9 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 		// member's code.
 		today, covers := n.In(m.Session)
 		applies := covers && n.State == attendance.Approved
+		waits := n.State == attendance.Requested && !note.IsRecorded
 		switch {
-		case n.State == attendance.Requested && (covers || (p.Request == nil && len(note.Acts) > 0)):
+		case waits && (covers || (p.Request == nil && len(note.Acts) > 0)):
 			p.Request = &note
 		case applies && n.Code == attendance.Late:
 			p.Reason = note.Text
@@ -159,7 +160,7 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 	}
 	// The guardians were to get a confirmation of their request. Warn if that message has failed.
 	if n.Announced && (n.State == attendance.Requested || n.State == attendance.Approved) {
-		if note.Unconfirmed, err = notices.HasFailedConfirmation(tx.ReadTx, n.UserID, f.ID); err != nil {
+		if note.Unconfirmed, err = notices.HasFailedConfirmation(tx.ReadTx, n.UserID, n.Origin(f.ID)); err != nil {
 			return note, err
 		}
 	}
@@ -167,12 +168,16 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 	if note.Letter, err = readSentLetter(tx, f); err != nil {
 		return note, err
 	}
-	for _, act := range facts.NoteActs(tx, n, change) {
+	progress, err := facts.ReadProgress(tx, f)
+	if err != nil {
+		return note, err
+	}
+	addProgress(tx, n, progress, &note)
+	for _, act := range facts.NoteActs(tx, n, progress, change) {
 		note.Acts = append(note.Acts, ui.NoteAct{Key: act.Name, State: act.State.String()})
 	}
-	// If a teacher's leave is approved or can be, link to the page that chooses a substitute.
-	mayApprove := slices.ContainsFunc(note.Acts, func(a ui.NoteAct) bool { return a.Key == "approve" })
-	if mayApprove || attendance.SetsLetters(n) {
+	// If a teacher's leave is approved or can be as a whole, link to the page that chooses a substitute.
+	if (progress.HasOffer() && note.Offer == nil) || attendance.SetsLetters(n) {
 		note.StandIn, err = standInPathFor(tx, f, back)
 	}
 	return note, err
@@ -221,15 +226,17 @@ func uiNotes(tx *access.Scope, user uint64, days attendance.DayRange, back strin
 	})
 	for _, f := range all {
 		n, isNote := f.Content.(attendance.Note)
-		isListed := n.State == attendance.Requested || !n.Days().Within(days).IsEmpty()
-		if !isNote || !isListed || !facts.Sees(tx, f) {
+		isDuring := !n.Days().Within(days).IsEmpty()
+		if !isNote || !(isDuring || n.State == attendance.Requested) || !facts.Sees(tx, f) {
 			continue
 		}
 		note, err := noteWithLetter(tx, f, back)
 		if err != nil {
 			return nil, err
 		}
-		notes = append(notes, note)
+		if isDuring || !note.IsRecorded {
+			notes = append(notes, note)
+		}
 	}
 	return notes, nil
 }
@@ -280,7 +287,7 @@ func excuseButton(r *request, in *form, _ *noData) (next, error) {
 }
 
 // setNoteState changes the state of the note in the path, for example to approve a request. The field seq identifies
-// the version of the note that the user has seen.
+// the version of the note that the user has seen. A decision about only some days of a request names them.
 func setNoteState(r *request, in *form, _ *noData) (next, error) {
 	back, errBack := in.back()
 	id, errID := r.PathID()
@@ -288,9 +295,15 @@ func setNoteState(r *request, in *form, _ *noData) (next, error) {
 	if err := cmp.Or(errBack, errID, errSeq); err != nil {
 		return nil, err
 	}
-	state := facts.Form{"state": in.text("state")}
 	then := afterButton(back, "note_"+in.text("state")).naming(details{key: in.key})
-	return then, facts.ChangeNote(r.Context(), r.Caller, in.key, id, seq, state)
+	if !in.values.Has("first") {
+		return then, facts.ChangeNote(r.Context(), r.Caller, in.key, id, seq, facts.Form{"state": in.text("state")})
+	}
+	decision, err := in.decision()
+	if err != nil {
+		return nil, err
+	}
+	return then, facts.DecideDays(r.Context(), r.Caller, in.key, id, seq, decision)
 }
 
 // checkInByHand checks the person in the path in or out now. Like any check-in, it needs no quorum.

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"net/http"
 	"slices"
-	"strconv"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -148,17 +147,6 @@ func familyToday(tx *access.Scope, child link.Child) ui.FamilyToday {
 	return d
 }
 
-// familyNote returns a leave request for display, with its photo of a written excuse.
-func familyNote(tx *access.Scope, n link.Request) (note ui.Note, err error) {
-	f := attendance.Fact{ID: n.ID, Seq: n.Seq, Content: n.Note}
-	note = plainNote(tx, f)
-	if note.Letter, err = readLetter(tx, f); err != nil {
-		return note, err
-	}
-	note.Counting, err = noteCounting(tx, n.Note)
-	return note, err
-}
-
 // readChildPage reads the history of one child. A date outside the school year selects the present month.
 func (s *Site) readChildPage(r *request, d *ui.FamilyChild) error {
 	day, _ := r.query.Day("date")
@@ -219,16 +207,13 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 	if err != nil {
 		return err
 	}
-	d.FamilyToday, d.Requests = familyToday(tx, child), nil
+	d.FamilyToday = familyToday(tx, child)
 	if d.Calendar, err = readCalendarToday(tx, tx.Viewer); err != nil {
 		return err
 	}
-	for _, n := range requests {
-		note, err := familyNote(tx, n)
-		if err != nil {
-			return err
-		}
-		d.Requests = append(d.Requests, note)
+	d.Requests, err = familyRequests(tx, requests)
+	if err != nil {
+		return err
 	}
 
 	href := func(day attendance.Day) string { return address(d.Path, "date", day.String()) + "#month" }
@@ -266,28 +251,6 @@ func semesterTotalsOf(t attendance.Totals, l risk.Limits) []ui.SemesterTotal {
 		all = append(all, ui.SemesterTotal{Percent: share, Limit: l.MissedPercent, Reached: reached(risk.ByMissed)})
 	}
 	return all
-}
-
-// withdrawRequest withdraws a guardian's leave request, and reads it back for the success message.
-func withdrawRequest(r *request, in *form, _ *ui.FamilyChild) (next, error) {
-	id, err := strconv.ParseUint(in.text("delete"), 10, 63)
-	if err != nil {
-		return nil, invalid.New("delete", invalid.NotID)
-	}
-	if err := link.Withdraw(r.Context(), r.Caller, id); err != nil {
-		return nil, err
-	}
-
-	var withdrawn details
-	_, err = r.Read(r.latest(), func(tx *access.Scope) error {
-		note, err := tx.Fact(attendance.NoteFact, id)
-		if err != nil {
-			return err
-		}
-		withdrawn.addFact(note)
-		return nil
-	})
-	return in.orReturn("withdrawn", done(childPath, "withdrawn")).naming(withdrawn), err
 }
 
 // chooseArrivals starts or stops the messages that tell a guardian when the child has arrived.

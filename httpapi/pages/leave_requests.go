@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/register"
@@ -15,8 +16,8 @@ import (
 // This file lists leave requests for those who decide them, and lets users request their own leave. A request is a note
 // (attendance.Note) in the state Requested. The sheet is the dialog in which a user enters leave.
 
-// readRequests returns the leave requests that the caller decides, oldest first. back is the path to which their
-// buttons return.
+// readRequests returns the leave requests that the caller decides, those that wait first. back is the path to which
+// their buttons return.
 func (s *Site) readRequests(tx *access.Scope, back string) (rows []ui.LeaveRequest, err error) {
 	all, err := s.Requests.List(tx)
 	if err != nil {
@@ -34,9 +35,6 @@ func (s *Site) readRequests(tx *access.Scope, back string) (rows []ui.LeaveReque
 				return nil, err
 			}
 		}
-		// An undecided request that the caller cannot approve includes days of a closed month, whose reports are final.
-		mayApprove := slices.ContainsFunc(row.Acts, func(a ui.NoteAct) bool { return a.Key == "approve" })
-		row.IsClosed = x.Note.State == attendance.Requested && !mayApprove
 		rows = append(rows, row)
 	}
 	return rows, nil
@@ -67,6 +65,42 @@ func uiRequest(tx *access.Scope, f attendance.Fact, back string) (row ui.LeaveRe
 	row.Kind = timesheet.KindOf(n.Code, n.Reason).String()
 	row.Note, err = listedNote(tx, f, back)
 	return row, err
+}
+
+// addProgress adds to a request which of its days the caller decides, and where the other days stand.
+func addProgress(tx *access.Scope, n attendance.Note, p facts.Progress, note *ui.Note) {
+	isUndecided := n.State == attendance.Requested || n.State == attendance.Refused
+	note.IsRecorded = isUndecided && !p.IsOpen()
+	if p.HasOffer() && (p.Offer != n.Dates || p.NeedsReason) {
+		note.Offer = &ui.NoteOffer{Dates: uiDates(p.Offer), NeedsReason: p.NeedsReason}
+	}
+	if note.IsRecorded {
+		return
+	}
+
+	for _, x := range p.Spans {
+		// A user's own request names its decider in another place.
+		isWithOther := n.State == attendance.Requested && !x.IsOffered && n.UserID != tx.Viewer.ID
+		if x.Recorded != 0 || isWithOther {
+			days := ui.NoteDays{Dates: uiDates(x.Dates), IsRecorded: x.Recorded != 0, IsWithTeacher: x.IsWithTeacher}
+			note.Others = append(note.Others, days)
+		}
+	}
+}
+
+// decision returns the decision of a form about some days of a request.
+func (f *form) decision() (facts.Decision, error) {
+	first, errFirst := readDay(f.values, "first")
+	last, errLast := readDay(f.values, "last")
+	if err := cmp.Or(errFirst, errLast); err != nil {
+		return facts.Decision{}, err
+	}
+	d := facts.Decision{Dates: attendance.Dates{First: first, Last: last}, Reason: f.text("text")}
+	d.Approves = f.text("state") == attendance.Approved.String()
+	if !d.Approves && f.text("state") != attendance.Refused.String() {
+		return d, invalid.New("state", invalid.Choice, "approved, refused")
+	}
+	return d, nil
 }
 
 // readDecisions returns the recent decisions on the caller's own requests, except those that the page lists already.
@@ -102,7 +136,10 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	d.Staff, d.MayRequest = &ui.OwnLeave{}, true
 	for _, f := range all {
 		n, ok := f.Content.(attendance.Note)
-		isOpen := n.State == attendance.Requested
+		isOpen, err := facts.Waits(tx, f, attendance.Always())
+		if err != nil {
+			return err
+		}
 		// Skip a note outside the listed days, except an undecided one in the current month.
 		if !ok || (n.Days().Within(days).IsEmpty() && !(isOpen && isCurrentMonth)) {
 			continue

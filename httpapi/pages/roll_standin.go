@@ -347,3 +347,16 @@ func removeStandIn(r *request, in *form, _ *ui.StandIn) (next, error) {
 	}
 	return done(standInRoute, "duty_deleted", gapParams(r)...).naming(deleted), nil
 }
+
+// readComingStandIns returns the caller's duties as a stand-in that have yet to begin, the earliest first.
+func readComingStandIns(tx *access.Scope) (rows []ui.ComingStandIn, _ error) {
+	all, err := tx.ComingStandIns()
+	if err != nil {
+		return nil, err
+	}
+	slices.SortStableFunc(all, func(a, b access.StandIn) int { return cmp.Compare(a.First, b.First) })
+	for _, x := range all {
+		rows = append(rows, ui.ComingStandIn{Dates: uiDates(x.Dates), Class: x.Class.Name, By: x.Namer.Name})
+	}
+	return rows, nil
+}

@@ -38,6 +38,15 @@ func (s *Scope) StandIns(day attendance.Day) ([]StandIn, error) {
 	return standIns(s.ReadTx, day.Only(), func(user uint64) bool { return user == s.Viewer.ID })
 }
 
+// ComingStandIns returns the caller's duties as a stand-in that begin after today, by id.
+func (s *Scope) ComingStandIns() ([]StandIn, error) {
+	all, err := standIns(s.ReadTx, (s.Today() + 1).Onwards(), func(user uint64) bool { return user == s.Viewer.ID })
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(all, func(x StandIn) bool { return x.First <= s.Today() }), nil
+}
+
 // StandInsOn returns the stand-ins of all classes on a day, by id.
 func StandInsOn(tx *store.ReadTx, day attendance.Day) ([]StandIn, error) {
 	return StandInsDuring(tx, day.Only())

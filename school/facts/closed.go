@@ -33,11 +33,7 @@ func closedMonths(s *access.Scope, all ...attendance.Content) (user uint64, mont
 			continue
 		}
 		user = c.Subject()
-		days, err := daysOf(s, c)
-		if err != nil {
-			return 0, nil, err
-		}
-		found, err := recap.ClosedMonths(s.ReadTx, user, days)
+		found, err := closedMonthsOf(s, c)
 		if err != nil {
 			return 0, nil, err
 		}
@@ -48,6 +44,15 @@ func closedMonths(s *access.Scope, all ...attendance.Content) (user uint64, mont
 		}
 	}
 	return user, months, nil
+}
+
+// closedMonthsOf returns the closed months that a fact is about, whatever its state.
+func closedMonthsOf(s *access.Scope, c attendance.Content) ([]recap.Selection, error) {
+	days, err := daysOf(s, c)
+	if err != nil {
+		return nil, err
+	}
+	return recap.ClosedMonths(s.ReadTx, c.Subject(), days)
 }
 
 // daysOf returns the days whose attendance codes a fact sets. A night session belongs to the day on which it begins, so

@@ -18,5 +18,6 @@
 //   - A command carries the version that was checked, and is rejected if the fact has changed since.
 //   - A retry returns the original decision, and proposes only the revisions of closed months that are still missing.
 //   - A note or correction in a closed month requires an administrator and a reason.
+//   - Each open day of a leave request is listed for a person who may decide it; see progress.go.
 //   - A change that alters past days is proposed only if [access.Caller.Confirmation] covers it, or is nil.
 package facts

@@ -161,18 +161,18 @@ type NoteAct struct {
 	State attendance.NoteState
 }
 
-// NoteActs returns the state changes that the caller may make to a note. change is the event of the note's last change,
-// or zero if that event was pruned. Undoing an approval turns the note back into a request. Undoing the creation of a
-// note withdraws it.
-func NoteActs(s *access.Scope, n attendance.Note, change attendance.Event) []NoteAct {
+// NoteActs returns the state changes that the caller may make to a note. Approving and refusing apply to the days
+// p.Offer. change is the event of the note's last change, or zero if that event was pruned. Undoing an approval turns
+// the note back into a request. Undoing the creation of a note withdraws it.
+func NoteActs(s *access.Scope, n attendance.Note, p Progress, change attendance.Event) []NoteAct {
 	var acts []NoteAct
 	switch {
-	case n.State == attendance.Requested && n.UserID == s.Viewer.ID:
+	case n.State == attendance.Requested && p.HasOffer():
+		return []NoteAct{{"approve", attendance.Approved}, {"refuse", attendance.Refused}}
+	case n.State == attendance.Refused && p.HasOffer():
+		return []NoteAct{{"approve", attendance.Approved}}
+	case n.State == attendance.Requested && n.UserID == s.Viewer.ID && p.IsOpen():
 		acts = []NoteAct{{"withdraw", attendance.Withdrawn}}
-	case n.State == attendance.Requested:
-		acts = []NoteAct{{"approve", attendance.Approved}, {"refuse", attendance.Refused}}
-	case n.State == attendance.Refused:
-		acts = []NoteAct{{"approve", attendance.Approved}}
 	case n.State == attendance.Approved && n.Rank != 0: // Only an edit sets Rank, so there is no approval to undo.
 		acts = []NoteAct{{"withdraw", attendance.Withdrawn}}
 	case n.State == attendance.Approved && change.Type == attendance.FactUpdated && mayHaveBeenRequested(n):

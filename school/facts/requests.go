@@ -6,7 +6,6 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -35,11 +34,7 @@ func DeciderOf(s *access.Scope, request attendance.Note) (Decider, error) {
 	if err != nil {
 		return "", err
 	}
-	days, err := daysOf(s, request)
-	if err != nil {
-		return "", err
-	}
-	closed, err := recap.ClosedMonths(s.ReadTx, request.UserID, days)
+	closed, err := closedMonthsOf(s, request)
 	if err != nil {
 		return "", err
 	}
@@ -67,31 +62,31 @@ func DeciderOf(s *access.Scope, request attendance.Note) (Decider, error) {
 	return ByNone, nil
 }
 
-// isListedFor reports whether a request belongs on the caller's list. Every request is listed for at least one person
-// who may decide it, if such a person exists:
+// isListedFor reports whether a request belongs on the caller's list. Every open day of a request is listed for at
+// least one person who may decide it, if such a person exists:
 //
 // Requests of staff are listed for administrators and, outside closed months, for the principal. Teachers and stand-ins
-// get the requests of their groups' members that they may approve. A pupil's request that no homeroom teacher can
-// decide is listed for administrators, and for a principal who may approve it.
+// get the requests of their groups' members of which they may decide a day. A pupil's request with a day that no
+// homeroom teacher can decide is listed for administrators, and for a principal who may decide that day.
+//
+// A request that is no longer open is listed for those who would get it if it were.
 func isListedFor(s *access.Scope, r Request) (bool, error) {
-	open, approved := r.Note, r.Note
-	open.State, approved.State = attendance.Requested, attendance.Approved
-	switch {
-	case !r.User.Active || r.User.ID == s.Viewer.ID:
-		return false, nil
-	case r.User.Role != attendance.Student && s.ToOverseeStaff().Everyone():
-		// The request is from the staff, and the caller is an administrator or the principal.
-		return s.Everyone() || MayChange(s, open, approved), nil
-	case !s.Everyone() && (s.Sees(r.User.ID) || s.StandsInFor(r.User.ID)):
-		// The caller is the person's teacher, or a substitute teacher (stand-in).
-		return MayChange(s, open, approved), nil
-	case !s.ToChange(attendance.Always()).Everyone():
-		// The remaining requests are only for callers who may change everyone's attendance on any day.
+	isOverseen := r.User.Role != attendance.Student && s.ToOverseeStaff().Everyone()
+	isTaught := !s.Everyone() && (s.Sees(r.User.ID) || s.StandsInFor(r.User.ID))
+	isLastResort := s.ToChange(attendance.Always()).Everyone()
+	if !r.User.Active || r.User.ID == s.Viewer.ID || !(isOverseen || isTaught || isLastResort) {
 		return false, nil
 	}
 
-	hasTeacher, err := hasHomeroomTeacher(s, r.Note)
-	return !hasTeacher && (s.Everyone() || MayChange(s, open, approved)), err
+	open := r.Note
+	open.State = attendance.Requested
+	p, err := ReadProgress(s, attendance.Fact{ID: r.ID, Seq: r.Seq, Content: open})
+	if err != nil {
+		return false, err
+	}
+	return slices.ContainsFunc(p.Spans, func(x Span) bool {
+		return x.IsOffered && (isOverseen || isTaught || !x.IsWithTeacher)
+	}), nil
 }
 
 // hasHomeroomTeacher reports whether a teacher of the pupil's current class may decide a request. The requested days
@@ -99,8 +94,12 @@ func isListedFor(s *access.Scope, r Request) (bool, error) {
 // class on all of them.
 func hasHomeroomTeacher(s *access.Scope, request attendance.Note) (bool, error) {
 	days := request.Days()
-	closed, err := recap.ClosedMonths(s.ReadTx, request.UserID, days)
-	if err != nil || len(closed) > 0 || request.First < s.RecentDays().Since {
+	firstRecent, err := s.FirstRecentDay(s.Today())
+	if err != nil {
+		return false, err
+	}
+	closed, err := closedMonthsOf(s, request)
+	if err != nil || len(closed) > 0 || request.First < firstRecent {
 		return false, err
 	}
 	daysIn, err := s.DaysIn(request.UserID, days)

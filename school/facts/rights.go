@@ -29,6 +29,7 @@ func MayChange(s *access.Scope, old, changed attendance.Content) bool {
 
 // checkChange returns a problem unless the caller may replace old by changed.
 func checkChange(s *access.Scope, old, changed attendance.Content) error {
+	old, changed = dividedPart(old, changed)
 	return cmp.Or(CheckPermission(s, old, changed), checkClosed(s, old, changed))
 }
 

@@ -271,7 +271,11 @@ func (all attendees) member(a Attendee) Member {
 	m.Arrival = a.Facts.ArrivalAt(m.ArrivedAt)
 	for _, f := range a.Facts.Entered {
 		n, isNote := f.Content.(attendance.Note)
-		if _, covers := n.In(m.Session); isNote && covers {
+		if _, covers := n.In(m.Session); !isNote || !covers {
+			continue
+		}
+		// A request waits no longer for a session for which staff have recorded leave.
+		if n.State != attendance.Requested || a.Facts.Recorded(f, day, m.Session.Number) == 0 {
 			m.Notes = append(m.Notes, f)
 		}
 	}

@@ -37,7 +37,7 @@ func (s school) form(who int, path, body string, status int) reply {
 
 var (
 	tags       = regexp.MustCompile(`(?s)<svg.*?</svg>|<span class="avatar.*?</span>|<[^>]*>`)
-	rowPattern = regexp.MustCompile(`(?s)<li id="([a-z]+-\d+)"(?: class="row")?>(.*?)</li>`)
+	rowPattern = regexp.MustCompile(`(?s)<li id="([a-z]+-\d+)"(?: class="row(?: long)?")?>(.*?)</li>`)
 	inputs     = regexp.MustCompile(`<input type="hidden" name="([\w.-]+)" value="([^"]*)">`)
 )
 

@@ -108,7 +108,7 @@ func TestPrincipalOnlyDecidesAndOnlyForOtherStaff(t *testing.T) {
 		t.Errorf("in a closed month: %s", r.body)
 	}
 	s.wantRequests(principalID, "/dashboard")
-	wantParts(t, wordsOf(s.page(adminID, "/reviews")), "The month is closed. An admin enters the leave")
+	wantParts(t, wordsOf(s.page(adminID, "/reviews")), "Reason for revising the closed month Approve Refuse")
 	wantParts(t, wordsOf(s.page(sariID, "/history")), "Sick leave waiting for an admin")
 }
 

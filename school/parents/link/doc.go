@@ -21,6 +21,7 @@
 //     about the link's secret.
 //   - A token becomes invalid when the link, the guardian's phone number or the session secret changes. The state
 //     machine rechecks this for every leave request.
+//   - A withdrawal changes no attendance code of a day that has begun.
 //   - While check-ins may be missing, the current day is never shown as an absence.
 //
 // # Trade-offs

@@ -1,21 +1,20 @@
 package link
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file lets a guardian request leave for a child, such as two days of sickness, and withdraw the request. A
+// This file lets a guardian request leave for a child, such as two days of sickness; see also withdraw.go. A
 // request is stored as an attendance.Note in the state Requested, until a teacher decides it. A note is one kind of
 // fact: a stored record with an id, and with the sequence number (seq) of its last change. The caller is a guardian who
 // has opened the child's secret link, so c.Child and s.Viewer are the pupil.
@@ -29,12 +28,9 @@ const (
 	maxRecent = 20 // requests in any state about recent and future days
 )
 
-// The problems of a request or a withdrawal.
-var (
-	ErrTooMany = problem.New(problem.Code(attendance.TooMany.String()),
-		fmt.Sprintf("A pupil has at most %d open and %d recent requests from guardians.", maxOpen, maxRecent))
-	ErrDecided = problem.New(problem.CodeNotNow, "A teacher has decided this request.")
-)
+// ErrTooMany is the problem of a request beyond the limits.
+var ErrTooMany = problem.New(problem.Code(attendance.TooMany.String()),
+	fmt.Sprintf("A pupil has at most %d open and %d recent requests from guardians.", maxOpen, maxRecent))
 
 // Leave contains the details of a guardian's leave request.
 type Leave struct {
@@ -115,7 +111,7 @@ func checkRequest(s *access.Scope, c *access.Caller, key string, note attendance
 	if err := checkLeave(note, allowed); err != nil {
 		return false, err
 	}
-	recent, err := requestsOf(s, allowed.First.Onwards())
+	recent, err := recentRequests(s, allowed.First)
 	if err != nil {
 		return false, err
 	}
@@ -156,73 +152,20 @@ func checkRoom(recent []Request, note attendance.Note) (isOpen bool, _ error) {
 	return false, nil
 }
 
-// Withdraw withdraws an open request of the child's guardians. A repetition has no effect.
-func Withdraw(ctx context.Context, c *access.Caller, id uint64) error {
-	var f attendance.Fact
-	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		f, err = s.Fact(attendance.NoteFact, id)
-		return err
-	}); err != nil && !errors.Is(err, store.ErrNotFound) {
-		return err
-	}
-	note, _ := f.Content.(attendance.Note)
-	switch {
-	case note.UserID != c.Child || !note.ByGuardian:
-		return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.UnknownFact})
-	case note.State == attendance.Withdrawn:
-		return nil
-	case note.State != attendance.Requested:
-		return ErrDecided
-	}
-
-	// The idempotency key contains the note's seq, so a double tap results in one change.
-	note.State = attendance.Withdrawn
-	_, err := c.Change(ctx, fmt.Sprint("withdraw-", f.Seq), attendance.PutFact{ID: id, Seq: f.Seq, Content: note})
-	return err
-}
-
-// Request is a note that a guardian has requested.
-type Request struct {
-	ID, Seq uint64
-	attendance.Note
-	Changed attendance.Millis // time of the last change; 0 if its event is pruned
-}
-
-// requestsOf returns the requests of the viewer's guardians that overlap days, the newest first.
-func requestsOf(s *access.Scope, days attendance.DayRange) (all []Request, err error) {
-	facts, err := s.FactsAbout(s.Viewer.ID, days)
+// recentRequests returns the requests about the days from first on. A request whose days staff have recorded by hand
+// counts as approved, because it waits no longer.
+func recentRequests(s *access.Scope, first attendance.Day) ([]Request, error) {
+	all, err := requestsOf(s, first.Onwards())
 	if err != nil {
 		return nil, err
 	}
-	for _, f := range facts {
-		if n, _ := f.Content.(attendance.Note); n.ByGuardian {
-			all = append(all, Request{ID: f.ID, Seq: f.Seq, Note: n})
-		}
-	}
-	slices.SortFunc(all, func(a, b Request) int { return cmp.Compare(b.ID, a.ID) })
-	return all, nil
-}
-
-// Requests returns the guardians' requests for the caller's child that overlap days or await a decision, newest first.
-// Text is cleared unless the request is still open and a guardian made the last change, because a teacher may have
-// rewritten it.
-func Requests(s *access.Scope, days attendance.DayRange) ([]Request, error) {
-	all, err := requestsOf(s, attendance.Always())
-	if err != nil {
-		return nil, err
-	}
-	all = slices.DeleteFunc(all, func(r Request) bool {
-		return r.State != attendance.Requested && r.Days().Within(days).IsEmpty()
-	})
-
 	for i, r := range all {
-		change, err := s.Event(r.Seq)
-		if err != nil && !errors.Is(err, store.ErrNotFound) { // the event may be pruned
+		waits, err := facts.Waits(s, attendance.Fact{ID: r.ID, Seq: r.Seq, Content: r.Note}, r.Days())
+		if err != nil {
 			return nil, err
 		}
-		all[i].Changed = change.At
-		if change.Principal.Kind != attendance.GuardianPrincipal || r.State != attendance.Requested {
-			all[i].Text = ""
+		if r.State == attendance.Requested && !waits {
+			all[i].State = attendance.Approved
 		}
 	}
 	return all, nil

@@ -50,7 +50,7 @@ func (v *view) announced(pupil uint64) (ids []uint64, err error) {
 
 	for _, f := range facts {
 		n, _ := f.Content.(attendance.Note)
-		if !n.Announced {
+		if !n.Announced || n.PartOf != 0 { // The confirmation of a divided request stands for all of its parts.
 			continue
 		}
 
@@ -103,7 +103,8 @@ func (p plan) isAskedFor(key attendance.NoticeKey) bool {
 	return slices.ContainsFunc(p.requests(key, true), func(f attendance.Fact) bool {
 		request, _ := f.Content.(attendance.Note)
 		return !request.Announced || slices.ContainsFunc(p.bulletins, func(n store.Notice) bool {
-			return confirms(n, f.ID) && n.State == attendance.NoticeSent && (key.Phone == "" || key.Phone == n.Phone)
+			isSent := confirms(n, request.Origin(f.ID)) && n.State == attendance.NoticeSent
+			return isSent && (key.Phone == "" || key.Phone == n.Phone)
 		})
 	})
 }

@@ -155,3 +155,43 @@ func TestNextLeaderConfirmsAfterTheLease(t *testing.T) {
 	s.runUntil("06:02")
 	s.wantTaken(s.confirmation())
 }
+
+// A confirmation says only that a request has come, which stays true. It spares the guardian the message about the
+// absence only while the request stands.
+func TestAbsenceIsReportedOnceAConfirmedRequestNoLongerStands(t *testing.T) {
+	for _, end := range []attendance.NoteState{attendance.Refused, attendance.Withdrawn} {
+		s := newSchool(t)
+		_, change := s.requestFromLink()
+		s.morning(1)
+		change(attendance.Approved)
+		s.runUntil("08:02")
+		change(attendance.Requested)
+		s.runUntil("08:04")
+		s.wantTaken(s.confirmation())
+
+		change(end)
+		s.runUntil("08:06")
+		s.wantTaken("p1 absent")
+	}
+}
+
+func TestDividedRequestIsConfirmedOnce(t *testing.T) {
+	s := newSchool(t)
+	n := attendance.Note{
+		UserID: 1, Dates: attendance.Dates{First: s.monday, Last: s.monday + 1}, Code: attendance.Sick,
+		State: attendance.Requested, ByGuardian: true, Announced: true,
+	}
+	sent := s.Put(n)
+	s.runUntil("06:01")
+	if len(s.taken) != 1 {
+		t.Fatalf("%d messages, want the confirmation", len(s.taken))
+	}
+	s.taken = nil
+
+	n.First, n.State = n.Last, attendance.Approved
+	n.Rest = attendance.Requested
+	s.Do(attendance.PutFact{ID: sent.ID, Seq: sent.Seq, Content: n})
+	s.morning(1)
+	s.runUntil("08:02")
+	s.wantTaken()
+}

@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
@@ -121,7 +122,11 @@ func (m Month) readRequests(s *access.Scope, people map[uint64]bool) (open []att
 		if err != nil {
 			return nil, err
 		}
-		if n, _ := f.Content.(attendance.Note); n.State == attendance.Requested && n.First < m.Days.Until {
+		waits, err := facts.Waits(s, f, m.Days)
+		if err != nil {
+			return nil, err
+		}
+		if waits {
 			open = append(open, f)
 		}
 	}
