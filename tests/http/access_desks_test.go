@@ -277,7 +277,7 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 	}
 }
 
-func TestFrontDeskDecidesOnlyRequestsForToday(t *testing.T) {
+func TestFrontDeskDecidesOnlyTodayOfARequest(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.assignDuty("front_desk")
@@ -287,7 +287,13 @@ func TestFrontDeskDecidesOnlyRequestsForToday(t *testing.T) {
 	s.must(citraID, "POST /notes", `{"first":"2026-11-23","last":"2026-11-24","code":"sick"}`)
 	s.press(teacherID, "/desk", "approved")
 	s.wantRows(teacherID, "/desk",
-		"action-5: Citra X-2 · reported sick 23 Nov 2026 – 24 Nov 2026 – S I", "leave-4: Budi X-2 · Excused I Undo")
+		"action-5: Citra X-2 · reported sick 23 Nov 2026 – 24 Nov 2026 – Approve 23 Nov 2026",
+		"leave-4: Budi X-2 · Excused I Undo")
+
+	path, body := s.buttonOf(s.page(teacherID, "/desk"), "approved")
+	s.form(teacherID, path, body, http.StatusSeeOther)
+	s.wantLetters(citraID, monday, "sick")
+	s.wantWords(adminID, "/reviews", "Citra · X-2 · Sick leave Tuesday, 24 November 2026 Approve")
 }
 
 func TestFrontDeskListsTeachersWhoAreNotThere(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// The days around the end of November, which has school from Monday to Friday.
+// The days around the end of November: Friday, and Monday to Wednesday.
 const (
 	nov27, nov30 = "2026-11-27", "2026-11-30"
 	dec1, dec2   = "2026-12-01", "2026-12-02"
@@ -59,7 +59,7 @@ func TestTeacherDecidesTheOpenMonthAndAnAdministratorTheClosedOne(t *testing.T) 
 	s.form(adminID, path, body, http.StatusBadRequest)
 	s.form(adminID, path, body+"&text=Surat", http.StatusSeeOther)
 	s.wantLetters(aniID, nov30, "sick")
-	wantParts(t, string(s.must(adminID, "GET /closings?group_id=1&month=2026-11", "").body), `"revision":2`)
+	wantParts(t, string(s.must(adminID, "GET /recap?group_id=1&month=2026-11", "").body), `"revision":2`)
 	wantNone(t, mother.open("/family", http.StatusOK, november+". Approved."), "Waiting for", "Surat")
 }
 
@@ -91,10 +91,10 @@ func TestRequestThatIsRecordedByHandWaitsNoLonger(t *testing.T) {
 	// An old request is an administrator's, and waits again when the entry that answered it is withdrawn.
 	s.setClock("2026-12-04", "09:00")
 	s.wantRequests(adminID, "/reviews")
-	s.wantWords(adminID, "/month-end/2026-11", "!request")
+	s.wantWords(adminID, "/month-end/2026-11", "!Sick leave")
 	s.must(adminID, "PATCH /notes/3", `{"state":"withdrawn"}`)
 	s.wantWords(adminID, "/reviews", "Ani · X-1 · Sick leave", "23 Nov 2026: already recorded")
-	s.wantWords(adminID, "/month-end/2026-11", "request")
+	s.wantWords(adminID, "/month-end/2026-11", "Ani · Sick leave")
 }
 
 func TestParentReadsNoRefusalForADayThatIsRecordedAsSick(t *testing.T) {

@@ -36,7 +36,7 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	wantParts(t, wordsOf(s.page(adminID, "/admin")), "To review Waiting for a decision. 3")
 
 	s.press(principalID, "/dashboard", "approved")
-	s.wantRequests(principalID, "/dashboard", strings.Replace(sari, "leave", "leave approved", 1)+" Undo", wati)
+	s.wantRequests(principalID, "/dashboard", wati, strings.Replace(sari, "leave", "leave approved", 1)+" Undo")
 	s.press(principalID, "/dashboard", "requested")
 	s.press(principalID, "/dashboard", "approved")
 	s.press(principalID, "/dashboard", "refused")
