@@ -1,0 +1,75 @@
+package browser_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/tests/needs"
+)
+
+// withEveryLength replaces a sheet by copies with 20 to 70 rows, so that a page ends at each place near the signatures.
+// It marks the heading, the column titles and the rows.
+const withEveryLength = `(() => {
+	const sheet = document.querySelector(".recap");
+	sheet.querySelector("h2").append(" HEADING");
+	sheet.querySelector("th:is(.name, .remarks, .words)").textContent = "TITLES";
+	const column = sheet.querySelector("th:is(.name, .remarks, .words)").cellIndex;
+	const row = sheet.querySelector("tbody tr");
+	row.cells[column].textContent = "ROW";
+	for (let rows = 20; rows <= 70; rows++) {
+		const copy = sheet.cloneNode(true);
+		copy.querySelector("tbody").replaceChildren(...Array.from({ length: rows }, () => row.cloneNode(true)));
+		sheet.before(copy);
+	}
+	sheet.remove();
+})()`
+
+// atEveryHeight replaces a page by copies of the element with a selector. Each copy starts a little lower on its page.
+const atEveryHeight = `(() => {
+	const element = document.querySelector(%q);
+	const copies = Array.from({ length: 36 }, (_, i) => {
+		const page = document.createElement("div"), above = document.createElement("div");
+		page.style.breakBefore = "page";
+		above.style.height = 90 + 5 * i + "mm";
+		above.textContent = "ABOVE";
+		page.append(above, element.cloneNode(true));
+		return page;
+	});
+	document.querySelector("main").replaceChildren(...copies);
+})()`
+
+func TestPrintedPagesKeepTogetherWhatBelongsTogether(t *testing.T) {
+	t.Parallel()
+	demo, _ := sharedDemo(t)
+	needs.Programs(t, "pdftotext", "pdftotext")
+	v := visitor{openWindow(t, "chromium"), t, demo.Client.Base}
+	v.signIn(demo.account(t, "admin"))
+	printed := func(path, selector, change string) []string {
+		v.open(path)
+		v.awaitText(selector, "")
+		v.eval(change, nil)
+		pdf, err := v.PDF()
+		must(t, err)
+		return pagesOf(t, pdf)
+	}
+
+	v.open("/me?lang=en")
+	for _, path := range []string{
+		"/recap?group_id=1", "/recap?group_id=1&view=totals", "/timesheets?user_id=1055", "/groups/1/class-list",
+	} {
+		for i, page := range printed(path, ".recap", withEveryLength) {
+			if !strings.Contains(page, "HEADING") || !strings.Contains(page, "TITLES") ||
+				!strings.Contains(page, "ROW") {
+				t.Errorf("%s: page %d lacks the heading, the titles or a row: %s", path, i+1, page)
+			}
+		}
+	}
+
+	const chart = "section:has(> .trend)"
+	for i, page := range printed("/dashboard", chart, fmt.Sprintf(atEveryHeight, chart)) {
+		if strings.Contains(page, "Attendance by week") != strings.Contains(page, "100%") {
+			t.Errorf("page %d of the overview has only the heading or the chart: %s", i+1, page)
+		}
+	}
+}
