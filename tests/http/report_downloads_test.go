@@ -131,12 +131,15 @@ func TestDownloadsOpenRightInLibreOffice(t *testing.T) {
 	t.Parallel()
 	longtest.Only(t)
 	needs.Programs(t, "libreoffice", "soffice")
+	needs.Programs(t, "pdftotext", "pdftotext")
 	const comma, semicolon, all = "44", "59", "44/59/9"
 	profile := t.TempDir()
 	onlyQuoted := []byte(strings.Repeat("1,\"Budi;=1+1;x\"\n", 9))
 	if computed(openInCalc(t, profile, "quoted.csv", onlyQuoted, semicolon)) == nil {
 		t.Fatal("LibreOffice computes no formula in a file without guards, so this test would prove nothing")
 	}
+
+	t.Run("prints", func(t *testing.T) { wantRightPrints(t, profile) })
 
 	s, files := linkedFiles(t)
 	files["api-recap.csv"] = s.must(adminID, "GET /recap?format=csv", "").body
