@@ -26,7 +26,9 @@ type Site struct {
 	Cluster *harness.Cluster
 	Admin   api.Client // through nginx
 
-	nginx *harness.Nginx
+	nginx  *harness.Nginx
+	binary string
+	shift  time.Duration // of the node's clock
 }
 
 // Open restores a backup of a school on a new node, and starts nginx. The binary must be built with
@@ -38,15 +40,14 @@ func Open(ctx context.Context, school *School, backup, binary, dir string) (_ *S
 	if err != nil {
 		return nil, err
 	}
-	s := &Site{School: school, Cluster: c}
+	s := &Site{School: school, Cluster: c, binary: binary, shift: time.Until(school.Now) + time.Second}
 	defer func() {
 		if err != nil {
 			s.Close()
 		}
 	}()
 
-	shift := time.Until(school.Now) + time.Second
-	s.Node().SetProgram(binary, timeshift.Env(shift), "GOMEMLIMIT=400MiB", "GOGC=100")
+	s.Node().SetProgram(binary, timeshift.Env(s.shift), "GOMEMLIMIT=400MiB", "GOGC=100")
 	if err := Restore(ctx, c, backup); err != nil {
 		return nil, fmt.Errorf("cannot restore the school: %w", err)
 	}
@@ -125,6 +126,33 @@ func (s *Site) Restart(ctx context.Context, whileStopped func() error) error {
 		}
 	}
 	return s.Cluster.Up(ctx)
+}
+
+// RestartAsHosted restarts the node with the memory target and the single core of a hosted school.
+func (s *Site) RestartAsHosted(ctx context.Context) error {
+	s.Node().SetProgram(s.binary, timeshift.Env(s.shift), "GOMEMLIMIT=400MiB", "GOGC=50", "GOMAXPROCS=1")
+	return s.Restart(ctx, nil)
+}
+
+// PeakMemory returns the highest RssAnon of the node while f runs, in MiB.
+func (s *Site) PeakMemory(f func() error) (peak float64, err error) {
+	done := make(chan error, 1)
+	go func() { done <- f() }()
+	ticker := time.NewTicker(20 * time.Millisecond)
+	defer ticker.Stop()
+
+	for {
+		own, _, err := s.Node().Proc().Memory()
+		if err != nil {
+			return 0, errors.Join(err, <-done)
+		}
+		peak = max(peak, own)
+		select {
+		case err := <-done:
+			return peak, err
+		case <-ticker.C:
+		}
+	}
 }
 
 // FailedJobs returns the kind and the reason of each job that has failed. It first waits until all jobs have ended.

@@ -55,7 +55,8 @@ var All = []Suite{
 			"httpapi/pages/leave_photo.go ui/src/lib/*photo.ts"),
 	long("press", "./tests/http", "TestEveryLinkAndFormOfEveryPageWorks", "TestNoPageAssumesAGateBeforeTheRollCall").
 		checks("httpapi/pages tests/http/press* ui/templates school/access"),
-	long("survey", "./tests/largeschool", "TestEveryLinkAndFormWorksInALargeSchool").
+	long("survey", "./tests/largeschool", "TestEveryLinkAndFormWorksInALargeSchool",
+		"TestWorkbooksFitTheMemoryOfAHostedSchool").
 		checks("httpapi/pages ui/templates school/bulk school/reports deploy/nginx tests/largeschool " +
 			"tests/http/presstest"),
 	long("forms", "./tests/browser", "TestEveryFormOutlivesItsSession", "TestPagesAtTheEndOfASession").

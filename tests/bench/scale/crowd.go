@@ -147,7 +147,7 @@ func (r *run) change(ctx context.Context, path string, values map[string]string)
 // beside runs some actions at once, and scans cards until all have ended.
 func (r *run) beside(ctx context.Context, g *gate, name string, actions []func() error) error {
 	var took []time.Duration
-	peak, err := r.peakMemory(func() error {
+	peak, err := r.PeakMemory(func() error {
 		done, errs := make(chan struct{}), make([]error, len(actions))
 		var wg sync.WaitGroup
 		for i, action := range actions {

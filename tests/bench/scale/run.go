@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -101,26 +100,5 @@ func (r *run) setSlowest(row string, all []largeschool.Action) {
 	r.set(row, "%d (CPU %d)", all[0].Wait.Milliseconds(), dearest.CPU.Milliseconds())
 	for _, a := range all[:min(listed, len(all))] {
 		fmt.Printf("  %s: %s: %.200s\n", row, cost(a), a)
-	}
-}
-
-// peakMemory returns the highest RssAnon of the node while f runs, in MiB.
-func (r *run) peakMemory(f func() error) (peak float64, err error) {
-	done := make(chan error, 1)
-	go func() { done <- f() }()
-	ticker := time.NewTicker(20 * time.Millisecond)
-	defer ticker.Stop()
-
-	for {
-		own, _, err := r.Node().Proc().Memory()
-		if err != nil {
-			return 0, errors.Join(err, <-done)
-		}
-		peak = max(peak, own)
-		select {
-		case err := <-done:
-			return peak, err
-		case <-ticker.C:
-		}
 	}
 }

@@ -15,7 +15,7 @@ import (
 func (r *run) survey(ctx context.Context) error {
 	var pages, files []largeschool.Action
 	hasPosted := make(map[string]bool) // by role
-	peak, err := r.peakMemory(func() error {
+	peak, err := r.PeakMemory(func() error {
 		return r.Survey(ctx, func(a largeschool.Action) {
 			r.note(a)
 			hasPosted[a.Role] = hasPosted[a.Role] || strings.HasPrefix(a.Offer, http.MethodPost)
