@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // withEveryLength replaces a sheet by copies with 20 to 70 rows, so that a page ends at each place near the signatures.
@@ -63,6 +64,13 @@ func TestPrintedPagesKeepTogetherWhatBelongsTogether(t *testing.T) {
 				!strings.Contains(page, "ROW") {
 				t.Errorf("%s: page %d lacks the heading, the titles or a row: %s", path, i+1, page)
 			}
+		}
+	}
+
+	signer := texttest.English(t, "duty.front_desk")
+	for i, page := range printed("/desk/report", ".report", fmt.Sprintf(atEveryHeight, ".report")) {
+		if page == signer {
+			t.Errorf("page %d of the desk's report has only the signature", i+1)
 		}
 	}
 

@@ -59,6 +59,6 @@ export const optional = new Map(Object.entries({
   "@page": "the browser's own margins",
   "page": "a wide sheet stays readable upright",
   "size": "a wide sheet stays readable upright, and a hint asks to turn the paper",
-  "break-after: avoid": "a heading may end a page",
+  "break-after: avoid": "a heading may end a page, and signatures may start one",
   "print-color-adjust": "the build adds the prefix",
 }));
