@@ -108,12 +108,13 @@ func openInCalc(t *testing.T, profile, name string, file []byte, separators stri
 		t.Fatal(err)
 	}
 	var document struct {
-		Cells []calcCell `xml:"body>spreadsheet>table>table-row>table-cell"`
+		Repeated []calcCell `xml:"body>spreadsheet>table>table-header-rows>table-row>table-cell"`
+		Cells    []calcCell `xml:"body>spreadsheet>table>table-row>table-cell"`
 	}
 	if err := xml.Unmarshal(converted, &document); err != nil || len(document.Cells) < len(awkwardNames) {
 		t.Fatalf("%s has %d cells: %v", name, len(document.Cells), err)
 	}
-	return document.Cells
+	return append(document.Repeated, document.Cells...)
 }
 
 // computed returns the formulas that are more than a string.

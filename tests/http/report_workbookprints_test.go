@@ -54,7 +54,7 @@ func newCrowdedSchool(t *testing.T, isWordy bool) (school, []printedWorkbook) {
 	}
 	text, name, group := "Demam "+lastWord, lastName, "XI"
 	if isWordy {
-		text, name, group = politeNote, longName, strings.Repeat("Teknik Jaringan ", 4)
+		text, name, group = politeNote, longName, "XI"+strings.Repeat(" Teknik Jaringan", 3)
 	}
 
 	s.node.setUp(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department})
@@ -64,7 +64,7 @@ func newCrowdedSchool(t *testing.T, isWordy bool) (school, []printedWorkbook) {
 	teacher := add(department, attendance.Teacher, rowMark+" "+name)
 	var pupil uint64
 	for i := range pupils {
-		pupil = add(class, attendance.Student, fmt.Sprint(rowMark, i, " ", []string{name, "", "", ""}[(i+1)%4]))
+		pupil = add(class, attendance.Student, fmt.Sprint(rowMark, i, " ", []string{name, "Ayu"}[min((i+1)%4, 1)]))
 		s.must(adminID, "POST /checkins", fmt.Sprintf(`{"type":"in","user_id":%d}`, pupil))
 		s.must(adminID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"first":"2026-11-20","code":"sick","text":%q}`,
 			pupil, []string{text, "Demam"}[min(i%9, 1)]))
@@ -74,7 +74,7 @@ func newCrowdedSchool(t *testing.T, isWordy bool) (school, []printedWorkbook) {
 		add(department+1+i, attendance.Student, fmt.Sprint(rowMark, "-", i))
 		group = "XI"
 	}
-	s.mustTeach(fmt.Sprintf(`"topic":%q`, rowMark+" "+text[max(0, len(text)-attendance.MaxName+10):]))
+	s.mustTeach(fmt.Sprintf(`"missing":[3],"topic":%q`, rowMark+" "+text))
 	s.setClock("2026-12-01", "07:10")
 	s.token[adminID] = ""
 	s.callRolls(class, "2026-11-02", "2026-11-30")
