@@ -148,7 +148,8 @@ func TestPageBreaksKeepAsManyLastLinesTogetherAsFit(t *testing.T) {
 			t.Errorf("keeping the lines from %d on: breaks before %v, want %v", kept, got, want)
 		}
 	}
-	if got := pageBreaks(slices.Repeat([]float64{1}, 2000), 2000, 1); len(got) != maxBreaks || got[maxBreaks-1] != 1999 {
+	got := pageBreaks(slices.Repeat([]float64{1}, 2000), 2000, 1)
+	if len(got) != maxBreaks || got[maxBreaks-1] != 1999 {
 		t.Errorf("%d breaks, want the last %d", len(got), maxBreaks)
 	}
 }
