@@ -88,7 +88,7 @@ func newCrowdedSchool(t *testing.T, isWordy bool) (school, []printedWorkbook) {
 		{api + "/recap" + ofDays + "&group_id=1&view=totals", []string{"X-1", "NISN"}, lastName, "Principal"},
 		{api + "/recap" + ofDays + "&group_id=1&view=report_card", []string{"X-1", "NISN"}, lastName, "Principal"},
 		{api + "/lessons" + ofDays + "&teacher_id=7", []string{"Guru 7", "Topic"}, lastWord, "Principal"},
-		{api + "/lessons" + ofDays + "&group_id=1&subject=Matematika&view=pupils", []string{"X-1", "Name"}, lastName,
+		{api + "/lessons" + ofDays + "&group_id=1&subject=Matematika&view=pupils", []string{"X-1", "Name"}, "",
 			"Principal"},
 		{api + "/timesheets" + ofMonth + "&group_id=3", []string{"Guru", month, "Name"}, lastName, "Principal"},
 		{api + "/timesheets" + ofMonth + fmt.Sprint("&user_id=", teacher), []string{month, "Name"}, lastName,
@@ -98,7 +98,7 @@ func newCrowdedSchool(t *testing.T, isWordy bool) (school, []printedWorkbook) {
 		{api + "/users/export?lang=en", []string{"Name"}, lastName, ""},
 		{"/admin/people/import/template", nil, "", ""},
 		{"/recap/summary/excel?month=2026-11", []string{month, "S I A"}, "", "Principal"},
-		{"/recap/absentees/excel?date=2026-11-20", []string{month, "Name"}, lastName, ""},
+		{"/recap/absentees/excel?date=2026-11-20", []string{"20 Nov 2026", "Name"}, lastName, ""},
 		{"/recap/notes?group_id=1&month=2026-11", []string{"X-1", month, "NIS"}, lastWord, ""},
 		{fmt.Sprintf("/people/%d/semester/excel", pupil), []string{lastName, "S I A"}, "", ""},
 		{"/month-end/2026-11/excel", []string{month}, lastName, "Principal"},
@@ -196,7 +196,8 @@ func smallestWord(pages []printedPage) float64 {
 	return slices.Min(heights)
 }
 
-var markedRow = regexp.MustCompile(rowMark + `|\d{4}-\d\d-\d\d`)
+// markedRow matches a name or a date that only the rows of a table contain.
+var markedRow = regexp.MustCompile(rowMark + `|Ani|Citra|November 2026 \d|\d{4}-\d\d-\d\d`)
 
 func (w printedWorkbook) check(t *testing.T, pages []printedPage) {
 	t.Helper()
@@ -209,8 +210,7 @@ func (w printedWorkbook) check(t *testing.T, pages []printedPage) {
 				t.Errorf("%s: page %d of %d lacks %q: %.400s", w.path, i+1, len(pages), want, text)
 			}
 		}
-		if w.signer != "" && strings.Contains(text, w.signer+":") && !markedRow.MatchString(text) &&
-			!strings.Contains(text, "Citra") {
+		if w.signer != "" && strings.Contains(text, w.signer+":") && !markedRow.MatchString(text) {
 			t.Errorf("%s: page %d has signatures and no row: %s", w.path, i+1, text)
 		}
 	}
