@@ -154,7 +154,6 @@ func (f *File) table(missing incomplete.Reasons) (t sheet.Table) {
 	add("id", 8, func(r *fileRow) sheet.Cell { return sheet.Number(float64(r.ID)) })
 	add("user_id", 0, func(r *fileRow) sheet.Cell { return sheet.Number(float64(r.UserID)) })
 	add("name", 30, func(r *fileRow) sheet.Cell { return sheet.Text(r.name) })
-	t.Columns[len(t.Columns)-1].Class = "name" // Each printed page repeats the columns up to this one.
 	add("email", 28, func(r *fileRow) sheet.Cell { return sheet.Text(r.email) })
 	add("type", 0, func(r *fileRow) sheet.Cell { return word(r.Kind) })
 	add("date", 10, func(r *fileRow) sheet.Cell { return f.dates.of(attendance.UTCDay(r.local), date) })

@@ -84,14 +84,11 @@ func (p page) setUp(file *excelize.File, name string, t Table, repeatedRows int)
 	repeated := fmt.Sprintf("'%s'!$1:$%d", name, repeatedRows)
 	if !p.isFitted {
 		layout.AdjustTo = new(uint(minListPercent))
-		// The pages to the right repeat the columns up to the person's name.
-		if i := slices.IndexFunc(t.Columns, func(c Column) bool { return c.Class == "name" }); i >= 0 {
-			last, err := excelize.ColumnNumberToName(i + 1)
-			if err != nil {
-				return err
-			}
-			repeated = fmt.Sprintf("'%s'!$A:$%s,%s", name, last, repeated)
+		last, err := excelize.ColumnNumberToName(t.namingColumns())
+		if err != nil {
+			return err
 		}
+		repeated = fmt.Sprintf("'%s'!$A:$%s,%s", name, last, repeated)
 	}
 
 	margins := excelize.HeaderFooterOptions{OddFooter: "&R&P"} // the page number, on the right
@@ -109,6 +106,15 @@ func (p page) setUp(file *excelize.File, name string, t Table, repeatedRows int)
 		file.SetHeaderFooter(name, &margins),
 		file.SetDefinedName(&excelize.DefinedName{Name: "_xlnm.Print_Titles", Scope: name, RefersTo: repeated}),
 	)
+}
+
+// namingColumns returns the number of first columns that identify a row, and that the pages to the right repeat. They
+// end with the column of the class "name". Without such a column, they are the first three.
+func (t Table) namingColumns() int {
+	if i := slices.IndexFunc(t.Columns, func(c Column) bool { return c.Class == "name" }); i >= 0 {
+		return i + 1
+	}
+	return min(3, len(t.Columns))
 }
 
 // pageHeader returns the header of a list's pages, with the heading and the status on a line each.
