@@ -51,7 +51,7 @@ var sections = map[string]string{
 	"EarlierTotals":  "recap#start-in-mid-semester",
 	"ClassGuardians": "parents#contact-details",
 	"ReportProgress": "trouble#a-large-change-takes-time",
-	"AtRisk":         "counsellor#pupils-needing-attention",
+	"PupilTable":     "counsellor#pupils-needing-attention",
 	"Limits":         "counsellor#the-limits",
 	"Summons":        "counsellor#the-summons",
 	"Weeks":          "counsellor#attendance-by-week",

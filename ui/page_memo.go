@@ -28,7 +28,7 @@ type memo struct {
 	size int
 }
 
-// render implements the template functions memo and chart. In an element's content, {{memo "card" .}} has the same
+// render implements the template function memo. In an element's content, {{memo "card" .}} has the same
 // result as {{template "card" .}}.
 func (m *memo) render(name string, data any) (template.HTML, error) {
 	var buffer [1024]byte

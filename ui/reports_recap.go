@@ -30,6 +30,8 @@ type Recap struct {
 	Previous, Next, Index, All string
 	// Summary and Absentees lead to the summary and to the list of absentees of the whole school.
 	Summary, Absentees string
+	// Pupils leads to the table of the same pupils.
+	Pupils string
 	// Notes leads to a file with the entries of leave, if the page shows a single sheet.
 	Notes string
 

@@ -5,69 +5,20 @@ import (
 	"time"
 )
 
-// Survey is the header of a report about some classes and a period, with the form that selects them.
-type Survey struct {
-	Inputs
-	Dates
-	Tabs    Tabs
-	Classes []Choice
-	Class   string // name of the selected class, or of the only one; "" for all
-	// Warning warns that the numbers may not include all check-ins. It is "" for no warning.
-	Warning  string
-	NotTaken string // the sentence with the days that the numbers leave out, or ""
-	Counting Counting
-	// Coverage says from which day the numbers count, if they do not cover the whole period.
-	Coverage Counting
-}
-
-// ReportProgress is shown in place of AtRisk or Weeks while a large school's past days are computed.
+// ReportProgress is shown in place of PupilTable or Weeks while a large school's past days are computed.
 type ReportProgress struct {
 	Progress
 	IsWeeks bool
 }
 
-// AtRisk lists the pupils who need attention, because their absences or late arrivals have reached a limit.
-type AtRisk struct {
-	Survey
-	Downloads
-	// Order is the chosen sort order, and Orders lists the possible ones.
-	Order  string
-	Orders []string
-	// All reports whether the list also contains the pupils who are not at risk.
-	All bool
-	// Count is the number of pupils at risk, and Enrolled the number of all pupils.
-	Count, Enrolled int
-	// Limits contains the school's limits, named by their form fields. A limit of 0 is off.
-	Limits        []Tally
-	Pupils        []RiskPupil
-	OftenSick     []SickPupil
-	MoreOftenSick ByClass
-
-	// Start and Next are the URLs of the list's first and next page. Each may be "".
-	Start, Next string
-}
-
-// RiskPupil is a row of AtRisk or FindPupil. Its link leads to the pupil's month.
+// RiskPupil is a pupil at risk on a counsellor's first page, or a row of FindPupil. Its link leads to the pupil's month.
 type RiskPupil struct {
 	Link
 	ID    uint64
 	Class string
-	// Left reports whether the pupil has left.
-	Left bool
-	// Summons is the URL of the letter that calls the guardians to school, or "".
+	// Summons is the URL of the letter that calls the guardians to school.
 	Summons string
-	Contact *ContactButton
 	Reasons []RiskReason
-	Totals  []Miss
-	Chart   WeekChart
-}
-
-// SickPupil is a pupil who is often ill. Its link leads to the pupil's month.
-type SickPupil struct {
-	Link
-	ID       uint64
-	Class    string
-	Sick, Of string // the sick days, and all school days
 }
 
 // RiskReason explains why a pupil is at risk. It contains the suffix of a text's key, and the values for that text.
@@ -103,8 +54,6 @@ func (w Week) IsEmpty() bool { return w.Attended == "" && !w.HasUnknown }
 // WeekChart shows the attendance of each week, on an axis from 0 to 100 %.
 type WeekChart struct {
 	Weeks []Week
-	// IsCompact omits the labels of the bars. Only the axis keeps its labels.
-	IsCompact bool
 }
 
 // Latest returns the last week with a known share; zero for none.
@@ -148,8 +97,8 @@ func (c WeekChart) Bars() []Bar {
 		bars[i] = Bar{
 			Week: w, Left: percent(middle - 0.3*place), Middle: percent(middle), Width: percent(0.6 * place),
 			Top: percent(100 - height), Height: percent(height), IsLatest: w.Monday.Equal(latest),
-			HasValue: !c.IsCompact && len(c.Weeks) <= labelledBars,
-			HasDate:  !c.IsCompact && (len(c.Weeks)-1-i)%step == 0,
+			HasValue: len(c.Weeks) <= labelledBars,
+			HasDate:  (len(c.Weeks)-1-i)%step == 0,
 		}
 	}
 	return bars
@@ -157,7 +106,18 @@ func (c WeekChart) Bars() []Bar {
 
 // Weeks shows the attendance of a school and its classes by week.
 type Weeks struct {
-	Survey
+	Inputs
+	Dates
+	Classes []Choice
+	Class   string // name of the selection of classes
+	Pupils  string // URL of the table of the same pupils
+	// Warning warns that the numbers may not include all check-ins. It is "" for no warning.
+	Warning  string
+	NotTaken string // the sentence with the days that the numbers leave out, or ""
+	Counting Counting
+	// Coverage says from which day the numbers count, if they do not cover the whole period.
+	Coverage Counting
+
 	// Attended is the attendance rate in percent. It is "" if the period has no school day.
 	Attended string
 	Chart    WeekChart
@@ -176,7 +136,6 @@ type ClassWeeks struct {
 
 // FindPupil is the search for a pupil.
 type FindPupil struct {
-	Tabs   Tabs
 	Query  string
 	Pupils []RiskPupil
 	More   bool

@@ -22,16 +22,39 @@ type Summons struct {
 	Guardians              []string
 
 	Totals []Miss
-	Code   Code // attendance code of the days listed in Months
-	Months []SummonsMonth
-	Hidden string // number of further days with Code, in an earlier class, that the viewer may not see; "" for none
+	Causes []SummonsCause
 
 	NotTaken string // dates on which attendance was not taken, which Totals excludes; "" for none
 
 	Today, Meeting, MeetingTime time.Time
 
+	IsFuture bool           // the form was refused because its period has days after today
+	IsDayOff bool           // the pupil has no school on the day of the meeting
+	Contact  *ContactButton // may be nil
+	// Edit is the URL of the form. It is set only on the page that has the letter alone, to print it.
+	Edit string
+
 	Signers   []Signer
 	Principal Signer
+}
+
+// AsksAboutDayOff reports whether the meeting is on a day without school, and the user has not confirmed that day.
+func (s Summons) AsksAboutDayOff() bool {
+	return s.IsDayOff && s.Values.Get("day_off") != s.Values.Get("meeting_day")
+}
+
+// HasLetter reports whether the form is complete, and the pupil has given a cause for a letter.
+func (s Summons) HasLetter() bool {
+	return s.Form.Problem == "" && len(s.Causes) > 0 && !s.AsksAboutDayOff()
+}
+
+// SummonsCause lists the days with one attendance code.
+type SummonsCause struct {
+	Code   Code
+	Months []SummonsMonth
+	// Hidden and Copied are the numbers of further days, or "": those in an earlier class that the viewer may not see,
+	// and those from a paper register.
+	Hidden, Copied string
 }
 
 // SummonsMonth contains the dates of one month, as they are printed.

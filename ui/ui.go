@@ -66,7 +66,7 @@ func newPages(built fs.FS, isHosted bool) (*Pages, error) {
 			m := &memo{templates: template.New("").Option("missingkey=error")}
 			m.templates.Funcs(p.funcs(lang)).Funcs(viewFuncs).Funcs(partFuncs)
 			reports := &memo{templates: m.templates} // A large report does not displace the rows of open pages.
-			m.templates.Funcs(template.FuncMap{"memo": m.render, "chart": reports.render, "each": reports.renderEach})
+			m.templates.Funcs(template.FuncMap{"memo": m.render, "each": reports.renderEach})
 			return parseTemplates(m.templates)
 		})
 	}

@@ -996,9 +996,11 @@ paths:
         - name: sort
           in: query
           description: >-
-            Sort order. Numbers are sorted in descending order. With risk, the pupils who exceed the limits most come
-            first.
-          schema: {type: string, enum: [risk, absent, missed, streak, late, trend, name, class], default: risk}
+            Sort order. The worst number comes first. With risk, the pupils who exceed the limits most come first.
+          schema:
+            type: string
+            enum: [risk, absent, missed, streak, late, trend, sick, excused, unknown, present, name, class]
+            default: risk
         - name: all
           in: query
           description: Include the pupils who are below the limits or have left.
@@ -6968,7 +6970,8 @@ components:
       properties: *riskLimits
     RiskPupil:
       type: object
-      required: [user_id, name, group_id, group_name, left, reasons, totals, streak, running_streak, trend, weeks]
+      required: [user_id, name, group_id, group_name, left, reasons, totals, earlier_totals, streak, running_streak,
+        trend, weeks]
       properties:
         user_id: {type: integer, examples: [7], description: 'Id of the pupil.'}
         name: {type: string, examples: [Ani], description: 'Name of the pupil.'}
@@ -6982,7 +6985,14 @@ components:
           type: array
           items: {type: string, enum: [absent, streak, missed, late, trend]}
           description: Limits that the pupil has reached.
-        totals: {$ref: '#/components/schemas/DayTotals', description: Number of days with each attendance code.}
+        totals:
+          $ref: '#/components/schemas/DayTotals'
+          description: >-
+            Number of days with each attendance code. Only sick, excused and absent include the days of earlier_totals.
+        earlier_totals:
+          type: array
+          items: {$ref: '#/components/schemas/IncludedTotals'}
+          description: The totals from a paper register that the period includes.
         streak: {type: integer, examples: [4], description: Longest run of consecutive school days absent.}
         running_streak:
           type: integer

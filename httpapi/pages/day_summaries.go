@@ -56,18 +56,11 @@ func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 	return row
 }
 
-// uiRiskPupil returns a pupil's row in the list of pupils at risk. If the pupil has reached a limit and is still at the
-// school, the row links to a summons: a letter that asks the parents to come.
+// uiRiskPupil returns the row of a pupil at risk. It links to a summons: a letter that asks the parents to come.
 func uiRiskPupil(l *risk.List, p *risk.Pupil, lang ui.Lang) ui.RiskPupil {
 	row := ui.RiskPupil{
-		Link: ui.Link{Name: p.Name, Href: dayOf(p.ID, p.LastDay)}, ID: p.ID, Class: p.Class.Name, Left: p.Left,
-		Totals: uiMisses(p.Totals, lang),
-	}
-	if p.Totals[attendance.Unknown] > 0 {
-		row.Totals = append(row.Totals, uiMiss(p.Totals, attendance.Unknown, lang))
-	}
-	if !p.Left && len(p.Reasons) > 0 {
-		row.Summons = address(summonsOf(p.ID), datesOf(l.Days)...)
+		Link: ui.Link{Name: p.Name, Href: dayOf(p.ID, p.LastDay)}, ID: p.ID, Class: p.Class.Name,
+		Summons: address(summonsOf(p.ID), datesOf(l.Judged)...),
 	}
 	for _, phrase := range p.Phrases(lang) {
 		row.Reasons = append(row.Reasons, ui.RiskReason(phrase))

@@ -245,7 +245,7 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 	}
 	// Some pages adjust the frame. Snapshot marks a page that shows attendance without refreshing it.
 	switch page := page.(type) {
-	case ui.Recap, ui.MonthEnd, ui.Timesheets, ui.History, ui.PersonPage, ui.AtRisk, ui.Weeks, ui.People:
+	case ui.Recap, ui.MonthEnd, ui.Timesheets, ui.History, ui.PersonPage, ui.PupilTable, ui.Weeks, ui.People:
 		f.Snapshot = f.Here != ""
 	case ui.Home:
 		f.Here = page.Prefix() + f.Here

@@ -146,6 +146,7 @@ func readRecap(r *request, d *ui.Recap) error {
 		d.Summary = address(summaryPath, datesOf(sel.Days)...)
 		d.Absentees = address(absenteesPath, "date", min(attendance.DateOf(d.Now), sel.Days.Until-1).String())
 	}
+	d.Pupils = pupilTableOf(sel, list.Sheets)
 	if single && !list.Sheets[0].IsOfStaff() && list.Sheets[0].HasRoll {
 		d.Notes = address(classNotesPath, datesOf(sel.Days, "group_id", web.Cursor(list.Sheets[0].GroupID))...)
 	}

@@ -2,6 +2,7 @@ package pages
 
 import (
 	"cmp"
+	"errors"
 	"net/url"
 	"slices"
 	"strconv"
@@ -13,31 +14,38 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/risk"
+	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/ui"
 )
 
-// A summons is a printed letter that lists a pupil's absences, and invites the guardians to a meeting at school.
+// A summons is a printed letter that lists a pupil's absences and late days, and invites the guardians to a meeting.
 
 // maxSummonsText is the number of characters of a typed text. Longer ones would push the letter beyond its page.
 const maxSummonsText = 60
 
 func (s *Site) summonsRoutes() []auth.Route {
-	params := []string{"from", "to", "letter_number", "round", "meeting_day", "meeting_time", "meeting_place"}
-	p := newPage(s, "risk", readSummons, params...)
+	p := newPage(s, "risk", s.readSummons, slices.Concat(summonsFields, []string{"print"})...)
 	return []auth.Route{get(summonsPath, access.Staff.About(access.Person), p.show).FromHome()}
 }
 
-// readSummons reads the letter, and the form that edits it. The form is submitted as a query, so nothing is stored.
-func readSummons(r *request, d *ui.Summons) error {
+// summonsFields are the fields of the form. day_off confirms a meeting on a day without school, and contains that day.
+var summonsFields = []string{
+	"from", "to", "letter_number", "round", "meeting_day", "meeting_time", "meeting_place", "day_off",
+}
+
+// readSummons reads the letter, and the form that edits it. The form is submitted as a query, so nothing is stored. Its
+// Print button submits it, too, and leads to the letter alone. A printed letter thus always has the form's values.
+func (s *Site) readSummons(r *request, d *ui.Summons) error {
 	pupil, err := r.PathID()
 	if err != nil {
 		return err
 	}
 	q, lang := r.query, langOf(r.Request)
 	d.Pupil, d.Rounds = pupil, ui.SummonsRounds
-	missing := r.Incomplete()
+	prints, missing := q.Flag("print"), r.Incomplete()
 	// Valid with an error: a page that refuses its query still shows whether the state is stale.
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		letter, err := risk.ReadSummons(tx, pupil, q)
@@ -47,41 +55,92 @@ func readSummons(r *request, d *ui.Summons) error {
 		r.days = letter.Judged
 		d.Warning = recap.Warning(missing.On(r.days), lang)
 		fillSummons(d, letter, lang)
-		d.Today = tx.Today().Time()
-		readMeeting(q, letter, tx.Today(), d)
-		return q.Done()
+		d.Today, d.Values = tx.Today().Time(), summonsValues(q, letter, tx.Today())
+		return cmp.Or(s.addInvitation(tx, d), readMeeting(tx, q, letter, d))
 	})
 	d.Stale = fresh.Stale
+	if err == nil && prints && d.HasLetter() {
+		d.Edit = summonsOf(pupil) + "?" + d.Values.Encode()
+	}
 	return r.refuseQuery(err)
 }
 
-// readMeeting reads and validates the letter's number and round (first, second or a later summons), and the day, time
-// and place of the meeting. The form keeps what was typed, even if it is invalid.
-func readMeeting(q *input.Query, letter risk.Summons, today attendance.Day, d *ui.Summons) {
-	d.Values = make(url.Values)
-	for name, fallback := range map[string]string{
-		"from": letter.Days.Since.String(), "to": (letter.Days.Until - 1).String(), "letter_number": "", "round": "0",
-		"meeting_day": letter.Meeting.String(), "meeting_time": "08:00", "meeting_place": "",
-	} {
-		d.Values.Set(name, cmp.Or(strings.TrimSpace(q.Text(name)), fallback))
+// summonsValues returns the values of the form. A submitted field keeps what was typed, even if it is empty or invalid.
+func summonsValues(q *input.Query, letter risk.Summons, today attendance.Day) url.Values {
+	values := url.Values{
+		"from": {letter.Days.Since.String()}, "to": {(letter.Days.Until - 1).String()}, "round": {"0"},
+		"meeting_day": {letter.Meeting.String()}, "meeting_time": {"08:00"},
+	}
+	for _, name := range summonsFields {
+		if q.Has(name) {
+			values.Set(name, strings.TrimSpace(q.Text(name)))
+		}
+	}
+
+	// A link may name a whole semester. The form then opens with the days up to today, as the letter has them.
+	isSubmitted := q.Has("to") && q.Has("meeting_day")
+	if letter.Days.Until > today+1 && !isSubmitted && q.Done() == nil {
+		values.Set("to", today.String())
+	}
+	return values
+}
+
+// readMeeting validates the values of the form, and reads the day and the time of the meeting.
+func readMeeting(tx *access.Scope, q *input.Query, letter risk.Summons, d *ui.Summons) error {
+	today := tx.Today()
+	for _, name := range []string{"from", "to"} {
+		day, err := attendance.ParseDay(d.Values.Get(name))
+		if err != nil || day > today {
+			q.Wrong(name, invalid.OutOfRange)
+			d.IsFuture = d.IsFuture || err == nil
+		}
 	}
 	for _, name := range []string{"letter_number", "meeting_place"} {
-		if text := d.Values.Get(name); utf8.RuneCountInString(text) > maxSummonsText {
+		if utf8.RuneCountInString(d.Values.Get(name)) > maxSummonsText {
 			q.Wrong(name, invalid.TooLong, maxSummonsText)
 		}
 	}
 	if !slices.Contains(ui.SummonsRounds, d.Values.Get("round")) {
 		q.Wrong("round", invalid.Choice, strings.Join(ui.SummonsRounds, ", "))
 	}
+
 	day, err := attendance.ParseDay(d.Values.Get("meeting_day"))
-	if err != nil || day < today {
+	if err != nil || day < today || day > today+attendance.MaxDates {
 		q.Wrong("meeting_day", invalid.OutOfRange)
 	}
 	minute, ok := attendance.ParseTypedMinute(d.Values.Get("meeting_time"))
 	if !ok || minute >= attendance.DayMinutes {
 		q.Wrong("meeting_time", invalid.NotMinute)
+	} else if day == today && tx.Params().Zone.At(day, minute+1) <= tx.Now() {
+		q.Wrong("meeting_time", invalid.OutOfRange)
 	}
+	if err := q.Done(); err != nil {
+		return err
+	}
+
 	d.Meeting, d.MeetingTime = day.Time(), wallTime(minute)
+	hasSchool, err := letter.HasSchool(tx.ReadTx, day)
+	if err != nil {
+		return err
+	}
+	d.IsDayOff = !hasSchool
+	return nil
+}
+
+// addInvitation adds the button that opens a chat with the guardians, if the caller may see them.
+func (s *Site) addInvitation(tx *access.Scope, d *ui.Summons) error {
+	sees, err := tx.SeesGuardians(d.Pupil)
+	if err != nil || !sees || len(d.Causes) == 0 {
+		return err
+	}
+	settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
+	if err != nil && !errors.Is(err, items.ErrSealed) { // The text then has the default language.
+		return err
+	}
+
+	about := notices.Case{Name: d.Name, Class: d.Class, School: tx.Params().School, Zone: tx.Params().Zone}
+	d.Contact, err = readContact(tx, d.Pupil, d.Name, settings.Invitation(about))
+	return err
 }
 
 // fillSummons copies the letter into d. NIS and NISN are the pupil's school and national numbers, and NIP is a signer's
@@ -94,11 +153,18 @@ func fillSummons(d *ui.Summons, letter risk.Summons, lang ui.Lang) {
 	d.Class, d.Guardians = letter.Class, letter.Guardians
 	d.Month = dayOf(u.ID, letter.Judged.Until-1)
 	d.Dates = ui.Dates{First: letter.Judged.Since.Time(), Last: (letter.Judged.Until - 1).Time()}
-	d.Totals, d.Code = uiMisses(letter.Totals, lang), ui.Code(letter.Code.String())
-	d.NotTaken = letter.NotTaken.Dates(lang)
-	d.Months = monthsOf(letter.Dates)
-	if letter.Hidden != 0 {
-		d.Hidden = lang.Decimal(letter.Hidden.Days())
+	d.Totals, d.NotTaken = uiMisses(letter.Totals, lang), letter.NotTaken.Dates(lang)
+	unlessZero := func(n attendance.Halves) string {
+		if n == 0 {
+			return ""
+		}
+		return lang.Decimal(n.Days())
+	}
+	for _, c := range letter.Causes {
+		d.Causes = append(d.Causes, ui.SummonsCause{
+			Code: ui.Code(c.Code.String()), Months: monthsOf(c.Dates),
+			Hidden: unlessZero(c.Hidden), Copied: unlessZero(c.Copied),
+		})
 	}
 	signer := func(role string, u attendance.User) ui.Signer {
 		return ui.Signer{Role: role, Name: u.Name, NIP: u.WithoutPlaceholders().NIP}

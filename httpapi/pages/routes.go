@@ -55,6 +55,7 @@ func (s *Site) Routes() []auth.Route {
 		s.timesheetRoutes(),
 		s.teachingJournalRoutes(),
 		s.riskRoutes(),
+		s.pupilTableRoutes(),
 		s.summonsRoutes(),
 
 		// These are for guardians, or about them.

@@ -99,13 +99,17 @@ type earlierJSON struct {
 
 func jsonReportCard(row recap.Row) *reportCardJSON {
 	t := row.Totals
-	out := &reportCardJSON{
+	return &reportCardJSON{
 		Sick: t[attendance.Sick].Days(), Excused: t[attendance.Excused].Days(), Absent: t[attendance.Absent].Days(),
-		NotTaken: t[attendance.Unknown].Days(), Earlier: make([]earlierJSON, len(row.Earlier)),
+		NotTaken: t[attendance.Unknown].Days(), Earlier: jsonEarlier(row.Earlier),
 		Since: row.UnbrokenSince().String(),
 	}
-	for i, x := range row.Earlier {
-		out.Earlier[i] = earlierJSON{x.First.String(), x.Last.String(), x.Sick, x.Excused, x.Absent}
+}
+
+func jsonEarlier(all []attendance.EarlierTotals) []earlierJSON {
+	out := make([]earlierJSON, len(all))
+	for i, x := range all {
+		out[i] = earlierJSON{x.First.String(), x.Last.String(), x.Sick, x.Excused, x.Absent}
 	}
 	return out
 }

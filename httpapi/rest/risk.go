@@ -58,6 +58,7 @@ type riskPupilJSON struct {
 	Left          bool          `json:"left"`
 	Reasons       []risk.Reason `json:"reasons"`
 	Totals        totalsJSON    `json:"totals"`
+	Earlier       []earlierJSON `json:"earlier_totals"`
 	Streak        int           `json:"streak"`
 	RunningStreak int           `json:"running_streak"`
 	Trend         *trendJSON    `json:"trend"`
@@ -86,9 +87,13 @@ func jsonWeeks(v *risk.Survey, weeks []risk.Week) []weekJSON {
 func jsonRiskPupil(v *risk.Survey, p *risk.Pupil) riskPupilJSON {
 	out := riskPupilJSON{
 		UserID: p.ID, Name: p.Name, GroupID: p.Class.ID, GroupName: p.Class.Name, Left: p.Left,
-		Reasons: append([]risk.Reason{}, p.Reasons...), Totals: jsonTotals(p.Totals),
+		Reasons: append([]risk.Reason{}, p.Reasons...), Totals: jsonTotals(p.Rated), Earlier: jsonEarlier(p.Earlier),
 		Streak: p.Streak, RunningStreak: p.Running, Weeks: jsonWeeks(v, p.Weeks),
 	}
+	// The days from a paper register count as sick, excused and absent, but in no other number.
+	all := jsonTotals(p.Totals)
+	out.Totals.Sick, out.Totals.Excused = all.Sick, all.Excused
+	out.Totals.Absent = all.Absent
 	if p.Trend.Known {
 		out.Trend = &trendJSON{p.Trend.Earlier, p.Trend.Recent, p.Trend.Points()}
 	}
@@ -116,7 +121,7 @@ func (a *API) getAtRisk(r *auth.Request) error {
 	}
 
 	if isFile {
-		return a.sendTables(r, l.Filename(form), form, l.Fresh, l.Table(a.Language(lang)))
+		return a.sendTables(r, l.Filename(form), form, l.Fresh, l.File(a.Language(lang)))
 	}
 	page, next := l.Page(offset, limit)
 	items := make([]riskPupilJSON, len(page))

@@ -167,9 +167,9 @@ func preparePrints(t *testing.T, s *demo) []printout {
 		{"late-slip", fmt.Sprintf("/people/%d/days/%s/slip", late.ID, date(0)), 1, slip, nil},
 		{"permit", fmt.Sprintf("/notes/%d/slip", permit.ID), 1, slip, nil},
 		{"batch", batch, 3, ".batch .grow", nil},
-		{"at-risk", "/at-risk" + days + "&group_id=21&all=true", 5, ".risks .grow", nil},
+		{"at-risk", "/at-risk" + days + "&group_id=21&all=true", 2, ".pupils tbody th", nil},
 		{"weeks", "/weeks" + days, 4, ".classweeks .grow", nil},
-		{"summons", fmt.Sprintf("/people/%d/summons", truant) + days, 1, ".summons dd, .signers span", nil},
+		{"summons", fmt.Sprintf("/people/%d/summons", truant) + days, 1, ".summons dd, .signers span", printSummons},
 		{"guide", "/guide/phones", 6, ".guide h2", nil},
 		{"recovery", "/admin/backups/sheet", 1, ".paperkey li", func(v visitor) {
 			v.write("#current_password", s.account(v.t, "admin").Password)
@@ -177,6 +177,13 @@ func preparePrints(t *testing.T, s *demo) []printout {
 		}},
 		{"passwords", "/admin/people/import", 5, ".holder strong, .passwordslip dd, .passwordslip li", importClass},
 	}
+}
+
+// printSummons makes the preview of a summons printable. Its Print button would open the browser's dialog.
+func printSummons(v visitor) {
+	v.awaitText(".summons", "")
+	v.eval(`document.querySelector(".summons").classList.remove("on-screen")`, nil)
+	v.eval(`document.querySelector(".selected").remove()`, nil)
 }
 
 // importing lets one browser import at a time.

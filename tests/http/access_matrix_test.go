@@ -470,6 +470,7 @@ var probes = map[string]probe{
 	"GET /at-risk":               {path: "/at-risk?all=true", shows: `id="pupil-{user}"`, noOwn: true},
 	"GET /weeks":                 {shows: `<option value="{group}"`, noOwn: true},
 	"GET /pupils":                {path: "/pupils?q={name}", shows: `id="pupil-{user}"`, noOwn: true},
+	"GET /at-risk/excel":         {counts: true},
 	"GET /people/{id}/summons":   {path: "/people/{user}/summons", noOwn: true},
 	"POST /admin/limits": button("",
 		"absent_days=1&missed_percent=1&streak_days=1&late_days=1&trend_points=1"),

@@ -256,7 +256,7 @@ func TestReportsNameTheDaysThatAreNotTaken(t *testing.T) {
 		"/recap?month=2026-11":                 {"pupils " + note},
 		"/recap?" + weekClass:                  {note, "Siswa 0 0 0 2 2 0 50 1"},
 		"/recap?view=report_card&" + weekClass: {note, "Siswa 0 0 0 2 1"},
-		"/at-risk?all=true&" + weekClass:       {note, "2 absent 1 not marked"},
+		"/at-risk?all=true&" + weekClass:       {note, "0 0 0 2 1 50"},
 		"/weeks?" + weekClass:                  {note, "93.7%"},
 		"/people/7/summons?" + weekDates: {
 			"Absent on 23, 25 November 2026", "Not recorded, not counted 24 November 2026",

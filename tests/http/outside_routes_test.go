@@ -79,7 +79,8 @@ var (
 		GET /recap/{id}/earlier-totals, POST /recap/{id}/earlier-totals, POST /recap/{id}/earlier-totals/delete,
 		GET /recap/absentees, GET /recap/absentees/excel, GET /recap/summary, GET /recap/summary/excel,
 		GET /recap/notes, GET /people/{id}/semester, GET /people/{id}/semester/excel,
-		GET /recap, POST /recap, GET /timesheets, GET /at-risk, GET /weeks, GET /pupils, GET /teaching/journal`)
+		GET /recap, POST /recap, GET /timesheets, GET /at-risk, GET /at-risk/excel, GET /weeks, GET /pupils,
+		GET /teaching/journal`)
 )
 
 func routeList(text string) (routes []string) {

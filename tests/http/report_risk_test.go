@@ -81,9 +81,10 @@ func TestIllnessIsNoReproachButKeepsItsPlaceInTheAPI(t *testing.T) {
 	}
 
 	page := s.page(adminID, "/at-risk")
-	wantParts(t, wordsOf(page), "1 of 3 pupils need attention", "Excused or absent on 4 of 25 days (16%)",
-		"Often ill Citra X-2 · sick on 25 of 25 days")
-	wantParts(t, page, "rule=school", "/people/3/summons")
+	s.wantPupilRows(adminID, "/at-risk", "Ani X-1 0 0 0 4* 0 84* Absent 4 days in a row, and not back; "+
+		"Excused or absent on 40% of the last 10 days, and 0% before Summons")
+	s.wantPupilRows(adminID, "/at-risk?all=true&sort=sick&at_least=5", "Citra X-2 0 25 0 0 0 0")
+	wantParts(t, page, "/people/3/summons")
 	wantAbsent(t, page+s.page(adminID, "/at-risk?all=true"), "/people/5/summons", "/people/4/summons")
 	letter := s.page(adminID, "/people/5/summons")
 	wantParts(t, letter, "Illness is not a reason for a summons")
@@ -110,10 +111,10 @@ func TestPagesOfTheCounsellor(t *testing.T) {
 	s.form(adminID, "/admin/limits", limits+"1", http.StatusSeeOther)
 	s.must(adminID, "POST /guardians", `{"user_id":5,"name":"Sri","phone":"0812 3456 7890"}`)
 	page := s.page(teacherID, "/at-risk")
-	wantParts(t, wordsOf(page), "2 of 3 pupils need attention", "Days absent: 5", "Days absent in a row: off",
-		"Citra X-2 Absent on 25 days 25 absent Summons Budi X-1 Late on 1 day")
-	wantParts(t, page, `href="/people/5/days/2026-12-01"`, "2 Nov 2026: 0; 9 Nov 2026: 0;",
-		"https://wa.me/6281234567890?text=", "kehadiran%20Citra")
+	wantParts(t, wordsOf(page), "Pupils needing attention: 2", "Days absent: 5", "Days absent in a row: off")
+	s.wantPupilRows(teacherID, "/at-risk", "Citra X-2 0 0 0 25* 0 0 Summons", "Budi X-1 1* 0 0 0 0 100 Summons")
+	wantParts(t, page, `href="/people/5/days/2026-12-01"`)
+	wantParts(t, s.page(teacherID, "/people/5/summons"), "https://wa.me/6281234567890?text=", "kehadiran%20Citra")
 	s.wantPage(s.get(teacherID, "/at-risk?from=2026-12-05&to=2026-12-01"), http.StatusBadRequest, `id="wrong-from"`)
 
 	wantParts(t, wordsOf(s.page(teacherID, "/weeks")), "61.3% attended", "23 Nov 2026 50 9 30 Nov",

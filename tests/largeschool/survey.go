@@ -42,7 +42,7 @@ var ranks = []struct {
 var printouts = regexp.MustCompile(`^(` + strings.Join([]string{
 	`/admin/links`, `/admin/cards(/\d+)?/print`, `/class-lists`, `/month-end/[\d-]+/sheets`,
 	`/recap\?(.*&)?(all=true|group_id=\d+)`, `/timesheets\?(.*&)?view=days`,
-	`/teaching/journal\?(.*&)?(teacher|group)_id=\d+`,
+	`/teaching/journal\?(.*&)?(teacher|group)_id=\d+`, `/at-risk`,
 }, "|") + `)([?&]|$)`)
 
 // decisions begin the messages with which the school's rules reject what the survey has entered. They are no faults.

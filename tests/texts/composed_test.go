@@ -214,8 +214,10 @@ func ofReports(s *source) map[string]values {
 		// The failover page keeps the texts of its statuses in the same group.
 		"view.*": s.from(recap, "View"),
 
-		"riskorder.*":    orders,
-		"riskreason.*":   inDays.and(inDays.joined(values{"one"}), orders.but("risk name class"), withoutSick),
+		"riskfilter.*":   s.from("school/reports/risk", "Filter"),
+		"risktitle.*":    s.from("school/reports/risk", "Filter"),
+		"riskorder.*":    orders.but("missed streak trend"),
+		"riskreason.*":   inDays.and(inDays.joined(values{"one"}), values{"missed", "trend"}, withoutSick),
 		"signer.*":       s.among(pages, "teacher acting_teacher counsellor principal"),
 		"summonsdates.*": s.among(rules, "absent excused late"),
 		"summonsround.*": s.from("ui", "SummonsRounds"),
@@ -236,9 +238,9 @@ func ofAdmins(s *source) map[string]values {
 	uses := s.among("school/access", "home.signed_in home.downloaded")
 	secrets := s.from(rules, "printedSecretNames")
 	return map[string]values{
-		"nav.*":   s.from(pages, "NavItem.Key").but("weeks pupils"),
+		"nav.*":   s.from(pages, "NavItem.Key"),
 		"menu.*":  s.from(pages, "MenuGroup.Key", "menuSection.key"),
-		"hub.*":   menu.and(s.among(pages, "weeks pupils")),
+		"hub.*":   menu,
 		"about.*": menu,
 		"step.*":  steps,
 		"todo.*":  steps,

@@ -1,13 +1,16 @@
 package risk
 
-import "github.com/hadir-school/hadir/attendance"
+import (
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/reports/recap"
+)
 
 // TrendDays is the number of school days that count as recent. A trend also needs at least that many earlier days.
 const TrendDays = 10
 
 // Figures are the attendance statistics of one pupil.
 type Figures struct {
-	Totals attendance.Totals
+	recap.Tally
 	// Streak is the longest run of consecutive school days with the code A (absent). Running is the length of the run
 	// that is still going on, or 0.
 	Streak, Running int
@@ -25,11 +28,11 @@ type Trend struct {
 // Points returns the rise of the missed share in percentage points. It is negative for a pupil who improves.
 func (t Trend) Points() int { return t.Recent - t.Earlier }
 
-// figuresOf returns the statistics of consecutive days. Each day has one attendance code per session, a block of school
-// hours. A streak follows the rule of register.AbsentDays: it skips days without a decided and known attendance code,
-// and ends at any session with a code other than A.
-func (r Rule) figuresOf(days []attendance.Letters) Figures {
-	f := Figures{rule: r}
+// figuresOf returns the statistics of consecutive days with their tally. Each day has one attendance code per session,
+// a block of school hours. A streak follows the rule of register.AbsentDays: it skips days without a decided and known
+// attendance code, and ends at any session with a code other than A.
+func (r Rule) figuresOf(tally recap.Tally, days []attendance.Letters) Figures {
+	f := Figures{Tally: tally, rule: r}
 	for _, letters := range days {
 		if f.Running == 0 && letters[0] != attendance.Absent { // Most days neither begin nor end a streak.
 			continue
@@ -45,7 +48,6 @@ func (r Rule) figuresOf(days []attendance.Letters) Figures {
 			f.Running = 0
 		}
 	}
-	f.Totals.Add(days...)
 	f.Trend = r.trendOf(days)
 	return f
 }
@@ -78,7 +80,7 @@ func (l Limits) reasons(f Figures) (all []Reason, severity int) {
 	}{
 		{ByAbsent, int(f.Totals[attendance.Absent]), l.AbsentDays * day},
 		{ByStreak, f.Streak, l.StreakDays},
-		{ByMissed, f.rule.Share(f.Totals), l.MissedPercent},
+		{ByMissed, f.rule.Share(f.Rated), l.MissedPercent},
 		{ByLate, int(f.Totals[attendance.Late]), l.LateDays * day},
 		{ByTrend, f.Trend.Points(), l.TrendPoints},
 	} {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
 var codes = map[rune]attendance.Code{
@@ -39,7 +40,7 @@ func TestStreakSkipsDaysWithoutADecidedCode(t *testing.T) {
 		"AA AA H?":          {2, 0},
 		"AA A AA - AA ?? -": {4, 4},
 	} {
-		if f := BasicRule.figuresOf(parse(days)); [2]int{f.Streak, f.Running} != want {
+		if f := figuresOf(BasicRule, parse(days)); [2]int{f.Streak, f.Running} != want {
 			t.Errorf("%q has the streaks %d and %d, want %d", days, f.Streak, f.Running, want)
 		}
 	}
@@ -68,7 +69,7 @@ func TestReasonsBeginAtTheirLimits(t *testing.T) {
 		{present(20) + strings.Repeat("A ", 10), Limits{}, "[]"},
 		{present(20) + "A A A", DefaultLimits, "[absent streak missed trend]"},
 	} {
-		if got, _ := c.limits.reasons(BasicRule.figuresOf(parse(c.days))); fmt.Sprint(got) != c.want {
+		if got, _ := c.limits.reasons(figuresOf(BasicRule, parse(c.days))); fmt.Sprint(got) != c.want {
 			t.Errorf("%q with %+v has the reasons %v, want %s", c.days, c.limits, got, c.want)
 		}
 	}
@@ -78,29 +79,33 @@ func TestSchoolRuleSparesIllnessAndNeedsEnoughDays(t *testing.T) {
 	days := func(letter string, n int) string { return strings.Repeat(letter+" ", n) }
 	for _, c := range []struct {
 		name, days, want string
-		isOftenSick      bool
 	}{
-		{"two sick days in the first week", "S S H H", "[]", false},
-		{"a long illness", days("H", 20) + days("S", 10), "[]", true},
-		{"a week of illness in a long semester", days("H", 60) + days("S", 5), "[]", false},
-		{"sent home on many days", days("HS", 20), "[]", true},
-		{"a new pupil with leave", "I I I I H", "[]", false},
-		{"most days are not taken", "I I I " + days("U", 30) + days("H", 16), "[]", false},
-		{"two days of leave in four weeks", "I I " + days("H", 18), "[]", false},
-		{"three days of leave in four weeks", "I I I " + days("H", 17), "[missed]", false},
-		{"illness beside two days with A", "A H A S S S " + days("H", 14), "[]", false},
-		{"illness beside three days with A", "A H A H A S S S", "[absent]", false},
-		{"leave after an illness", days("S", 30) + days("H", 7) + "I I I", "[trend]", true},
+		{"two sick days in the first week", "S S H H", "[]"},
+		{"a long illness", days("H", 20) + days("S", 10), "[]"},
+		{"a week of illness in a long semester", days("H", 60) + days("S", 5), "[]"},
+		{"sent home on many days", days("HS", 20), "[]"},
+		{"a new pupil with leave", "I I I I H", "[]"},
+		{"most days are not taken", "I I I " + days("U", 30) + days("H", 16), "[]"},
+		{"two days of leave in four weeks", "I I " + days("H", 18), "[]"},
+		{"three days of leave in four weeks", "I I I " + days("H", 17), "[missed]"},
+		{"illness beside two days with A", "A H A S S S " + days("H", 14), "[]"},
+		{"illness beside three days with A", "A H A H A S S S", "[absent]"},
+		{"leave after an illness", days("S", 30) + days("H", 7) + "I I I", "[trend]"},
 	} {
-		f := SchoolRule.figuresOf(parse(c.days))
+		f := figuresOf(SchoolRule, parse(c.days))
 		got, _ := DefaultLimits.reasons(f)
-		if fmt.Sprint(got) != c.want || DefaultLimits.isOftenSick(f.Totals) != c.isOftenSick {
-			t.Errorf("%s: reasons %v, often sick: %t", c.name, got, DefaultLimits.isOftenSick(f.Totals))
+		if fmt.Sprint(got) != c.want {
+			t.Errorf("%s: reasons %v", c.name, got)
 		}
 
-		healthy, _ := DefaultLimits.reasons(SchoolRule.figuresOf(parse(strings.ReplaceAll(c.days, "S", "H"))))
+		healthy, _ := DefaultLimits.reasons(figuresOf(SchoolRule, parse(strings.ReplaceAll(c.days, "S", "H"))))
 		if fmt.Sprint(healthy) != c.want {
 			t.Errorf("%s: reasons %v without the illness", c.name, healthy)
 		}
 	}
+}
+
+// figuresOf returns the statistics of some days, without totals from a paper register.
+func figuresOf(r Rule, days []attendance.Letters) Figures {
+	return r.figuresOf(recap.TallyOf(first, days, nil), days)
 }

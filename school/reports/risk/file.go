@@ -18,7 +18,10 @@ type Phrase struct {
 	Values []any
 }
 
-// Phrases returns the reasons why a pupil is at risk, as texts to translate. The keys lack the prefix "riskreason.".
+func (p Phrase) text(l sheet.Language) string { return l.Text("riskreason."+p.Key, p.Values...) }
+
+// Phrases returns the reasons why a pupil is at risk, as one text to translate for each of p.Reasons. The keys lack
+// the prefix "riskreason.".
 func (p *Pupil) Phrases(l sheet.Language) (all []Phrase) {
 	days := func(key string, n attendance.Halves) Phrase {
 		if n == attendance.WholeDay {
@@ -44,7 +47,7 @@ func (p *Pupil) Phrases(l sheet.Language) (all []Phrase) {
 			}
 			all = append(all, days(key, attendance.Halves(p.Streak)*attendance.WholeDay))
 		case ByMissed:
-			t := p.rule.counted(p.Totals)
+			t := p.rule.counted(p.Rated)
 			missed, of := l.Decimal(t.Absences().Days()), l.Decimal(t.SchoolDays().Days())
 			all = append(all, Phrase{key + variant, []any{missed, of, t.Rate(100)}})
 		default: // ByTrend
@@ -63,9 +66,9 @@ func (l *List) Filename(form sheet.Form) string {
 	return name + "." + form.Extension()
 }
 
-// Table returns the table of the file, with one row for each pupil. While check-ins may be missing, each row ends with
+// File returns the API's file, with one row for each pupil. While check-ins may be missing, each row ends with
 // the warning. Programs read the file, so a new column comes last.
-func (l *List) Table(lang sheet.Language) sheet.Table {
+func (l *List) File(lang sheet.Language) sheet.Table {
 	t := sheet.Table{Len: len(l.Pupils), Coverage: recap.CoverageNote(l.Coverage, lang)}
 	add := func(title string, width int, cell func(*Pupil) sheet.Cell) {
 		t.Columns = append(t.Columns, sheet.Column{
@@ -87,10 +90,9 @@ func (l *List) Table(lang sheet.Language) sheet.Table {
 	for _, code := range []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent, attendance.Late} {
 		number(lang.Letter(code.String()), func(p *Pupil) float64 { return p.Totals[code].Days() })
 	}
-	number(lang.Text("riskfigure.days"), func(p *Pupil) float64 { return p.Totals.SchoolDays().Days() })
-	number(lang.Text("riskfigure.percent"), func(p *Pupil) float64 {
-		return float64(p.rule.counted(p.Totals).Rate(100))
-	})
+	number(lang.Text("riskfigure.days"), func(p *Pupil) float64 { return p.Rated.SchoolDays().Days() })
+	percent := lang.Text("riskfigure.percent")
+	add(percent, len(percent)+figureMargin, (*Pupil).missedCell)
 	number(lang.Text("riskfigure.streak"), func(p *Pupil) float64 { return float64(p.Streak) })
 	points := lang.Text("riskfigure.points")
 	add(points, len(points)+figureMargin, (*Pupil).trendCell)
@@ -104,6 +106,14 @@ func (l *List) Table(lang sheet.Language) sheet.Table {
 		text("sheet.column.warning", 60, func(*Pupil) string { return warning })
 	}
 	return t
+}
+
+// missedCell returns the missed share in percent, or an empty cell if no day is known.
+func (p *Pupil) missedCell() sheet.Cell {
+	if p.Rated.SchoolDays() == 0 {
+		return sheet.Cell{}
+	}
+	return sheet.Number(float64(p.rule.counted(p.Rated).Rate(100)))
 }
 
 // trendCell returns the points of the trend, or an empty cell if it is unknown.
@@ -121,7 +131,7 @@ func (p *Pupil) words(l sheet.Language) string {
 		all = append(all, l.Text("risk.left"))
 	}
 	for _, phrase := range p.Phrases(l) {
-		all = append(all, l.Text("riskreason."+phrase.Key, phrase.Values...))
+		all = append(all, phrase.text(l))
 	}
 	return strings.Join(all, "; ")
 }

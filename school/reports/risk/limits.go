@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
@@ -80,6 +81,6 @@ func SetLimits(ctx context.Context, c *access.Caller, key string, l Limits) erro
 // Reached returns the limits that the totals of a semester have reached under SchoolRule, which does not count sick
 // days as missed. It ignores the limits for streaks and trends, which cannot be computed from totals.
 func (l Limits) Reached(t attendance.Totals) []Reason {
-	all, _ := l.reasons(Figures{Totals: t, rule: SchoolRule})
+	all, _ := l.reasons(Figures{Tally: recap.Tally{Totals: t, Rated: t}, rule: SchoolRule})
 	return all
 }

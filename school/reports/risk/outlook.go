@@ -31,9 +31,8 @@ func (r Reader) Outlook(ctx context.Context, since, today attendance.Day) (*Outl
 		return errors.Join(o.prepare(s), l.prepare(s))
 	}
 	dates := url.Values{"from": {min(since, semester.Since).String()}, "to": {today.String()}}
-	err := o.run(ctx, r, input.NewQuery(dates, Params()...), prepare, func(m *member) {
-		o.add(m)
-		l.add(m)
+	err := o.run(ctx, r, input.NewQuery(dates, Params()...), prepare, func(m *member) error {
+		return errors.Join(o.add(m), l.add(m))
 	})
 	o.AtRisk = l.AtRisk
 	return o, err

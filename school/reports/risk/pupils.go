@@ -1,7 +1,6 @@
 package risk
 
 import (
-	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -27,10 +26,9 @@ type List struct {
 	// Enrolled is the number of pupils, and AtRisk is the number of them who have reached a limit. Both exclude pupils
 	// who have left.
 	AtRisk, Enrolled int
-	// OftenSick has the pupils who are ill on many days, and have reached no limit. The most sick days come first.
-	OftenSick []*Pupil
 
 	rule       Rule
+	hasWeeks   bool           // Pupil.Weeks is set
 	classRanks map[uint64]int // position of each class in Survey.selected, by id
 }
 
@@ -42,13 +40,30 @@ type Pupil struct {
 	LastDay         attendance.Day   // the last evaluated day in a class
 	Left            bool             // the pupil is deactivated, or in no class on the last evaluated day
 	Figures
-	Weeks    []Week
-	Reasons  []Reason // none for a pupil below the limits
-	NotTaken recap.NotTaken
+	Weeks   []Week
+	Reasons []Reason                   // none for a pupil below the limits
+	Earlier []attendance.EarlierTotals // the totals from a paper register that Totals includes
+
+	coverage     attendance.Coverage
+	gaps         attendance.DaySet // uncounted days between counted ones
+	omitsEarlier bool              // see member.omitsEarlier
 
 	// These are sort keys. severity measures by how much the pupil exceeds the limits; see Limits.reasons.
 	severity, classRank int
 	nameKey             string
+}
+
+// IsAtRisk reports whether the pupil has reached a limit, and has not left.
+func (p *Pupil) IsAtRisk() bool { return !p.Left && len(p.Reasons) > 0 }
+
+// WasNeverMissing reports whether the pupil is known to have come on time on every school day. A day away on school
+// business counts as such a day. The result is false for a pupil with an unknown day, or without any known day.
+func (p *Pupil) WasNeverMissing() bool {
+	hasUnknown := p.Totals[attendance.Unknown] > 0 || len(p.gaps) > 0 || p.omitsEarlier
+	if p.Left || hasUnknown || p.Rated.SchoolDays() == 0 {
+		return false
+	}
+	return p.Totals.Absences()+p.Totals[attendance.Late] == 0
 }
 
 // ListParams returns the names of the query parameters that [Reader.Pupils] reads, together with more.
@@ -58,14 +73,11 @@ func ListParams(more ...string) []string { return Params(append(more, "sort", "a
 // must read its own parameters first. If the query is invalid, Pupils returns an error, and a list that contains the
 // valid part of the selection.
 func (r Reader) Pupils(ctx context.Context, q *input.Query) (*List, error) {
-	l := &List{Order: readOrder(q), All: q.Flag("all"), rule: r.Rule}
+	l := &List{Order: readOrder(q), All: q.Flag("all"), rule: r.Rule, hasWeeks: true}
 	if err := l.run(ctx, r, q, l.prepare, l.add); err != nil {
 		return l, err
 	}
 	slices.SortFunc(l.Pupils, l.Order.compare)
-	slices.SortFunc(l.OftenSick, func(a, b *Pupil) int {
-		return cmp.Or(cmp.Compare(b.Totals[attendance.Sick], a.Totals[attendance.Sick]), ByName.compare(a, b))
-	})
 	return l, nil
 }
 
@@ -80,7 +92,7 @@ func (l *List) prepare(s *access.Scope) (err error) {
 
 // add counts a pupil whose last class is among the selected classes. It appends the pupil to l.Pupils if the pupil is
 // at risk or l.All is set.
-func (l *List) add(m *member) {
+func (l *List) add(m *member) error {
 	last, classes := m.lastClasses(l.Judged)
 	classes = slices.DeleteFunc(classes, func(id uint64) bool {
 		_, isSelected := l.classRanks[id]
@@ -88,54 +100,60 @@ func (l *List) add(m *member) {
 	})
 	// Skip staff, pupils of other classes, and pupils whose last day in a class the caller may not see.
 	if m.Role != attendance.Student || len(classes) == 0 || !m.visible.Overlaps(last.Only()) {
-		return
+		return nil
 	}
 	days := attendance.DayRange{Since: l.Judged.Since, Until: last + 1}
 	// Skip a pupil who does not belong on a class list of the period.
 	isSchoolDay := func(day attendance.Day) bool { return recap.IsSchoolDay(m.letters(day.Only())[0]) }
 	if !classlist.Belongs(attendance.DaySet{days}, l.Judged, isSchoolDay) {
-		return
+		return nil
 	}
 
-	// Compute the pupil's statistics.
-	rank := l.classRanks[classes[0]]
-	p := &Pupil{
-		ID: m.ID, Name: m.Name, NIS: m.NIS, NISN: m.NISN, Class: l.selected[rank], LastDay: last, classRank: rank,
-		Left: !m.Active || last < l.Judged.Until-1,
+	whole, err := m.withEarlier(l.Days)
+	if err != nil {
+		return err
 	}
-	p.Figures = l.rule.figuresOf(m.letters(days))
-	p.Reasons, p.severity = l.Limits.reasons(p.Figures)
+	p := l.pupilOf(&whole, days, l.classRanks[classes[0]])
+	l.Coverage = l.Coverage.With(p.coverage)
 	if p.Totals[attendance.Unknown] > 0 {
-		m.addNotTaken(&p.NotTaken, days)
-		m.addNotTaken(&l.NotTaken, days)
+		whole.addNotTaken(&l.NotTaken, days)
 	}
-
-	// Count the pupil, and add the pupil to the lists that apply.
-	isAtRisk := !p.Left && len(p.Reasons) > 0
 	if !p.Left {
 		l.Enrolled++
 	}
-	if isAtRisk {
+	if p.IsAtRisk() {
 		l.AtRisk++
 	}
-	if !p.Left && !isAtRisk && l.Limits.isOftenSick(p.Totals) {
-		p.nameKey = names.Key(m.Name)
-		l.OftenSick = append(l.OftenSick, p)
-	}
-	if !isAtRisk && !l.All {
-		return
+	if !p.IsAtRisk() && !l.All {
+		return nil
 	}
 
-	p.nameKey, p.Weeks = names.Key(m.Name), l.newWeeks()
-	l.addWeeks(p.Weeks, m, days)
+	p.nameKey = names.Key(m.Name)
+	if l.hasWeeks {
+		p.Weeks = l.newWeeks()
+		l.addWeeks(p.Weeks, m, days)
+	}
 	l.Pupils = append(l.Pupils, p)
+	return nil
+}
+
+// pupilOf computes a pupil's statistics. days ends with the pupil's last day in the class with the given rank.
+func (l *List) pupilOf(m *member, days attendance.DayRange, rank int) *Pupil {
+	p := &Pupil{
+		ID: m.ID, Name: m.Name, NIS: m.NIS, NISN: m.NISN, Class: l.selected[rank], classRank: rank,
+		LastDay: days.Until - 1, Left: !m.Active || days.Until < l.Judged.Until,
+		Earlier: m.earlier, omitsEarlier: m.omitsEarlier, coverage: m.coverage, gaps: m.calendar.Gaps(days, 0, m.earlier),
+	}
+	p.Figures = l.rule.figuresOf(m.tally(days), m.letters(days))
+	p.Reasons, p.severity = l.Limits.reasons(p.Figures)
+	return p
 }
 
 // lastClasses returns the last day of a period on which the member was in a class, with the ids of the classes of that
 // day, ascending. There are none for a person who was in no class.
 func (m *member) lastClasses(days attendance.DayRange) (last attendance.Day, classes []uint64) {
 	for _, id := range slices.Sorted(maps.Keys(m.Groups)) {
-		if slices.Contains(m.departments, id) {
+		if slices.Contains(m.calendar.Departments, id) {
 			continue
 		}
 		for _, stay := range m.Groups[id] {

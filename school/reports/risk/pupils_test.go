@@ -279,14 +279,15 @@ func (s story) testSummons(t *testing.T) {
 		})
 		return out, err
 	}
+	const signers = "Wali 2, BK, Kepala"
 	for _, c := range []struct{ caller, pupil, want string }{
-		{"BK", "Dewi", "X-2 absent [{2026-12-07 2} {2026-12-08 2} {2026-12-09 2} {2026-12-10 1}] 0 Wali 2, BK, Kepala"},
-		{"Wali 2", "Dewi", "X-2 absent [{2026-12-09 2} {2026-12-10 1}] 4 Wali 2, BK, Kepala"},
-		{"Kepala", "Gita", "X-2  [] 0 Wali 2, BK, Kepala"},
+		{"BK", "Dewi", "X-2 [{absent [{2026-12-07 2} {2026-12-08 2} {2026-12-09 2} {2026-12-10 1}] 0 0}] " + signers},
+		{"Wali 2", "Dewi", "X-2 [{absent [{2026-12-09 2} {2026-12-10 1}] 4 0}] " + signers},
+		{"Kepala", "Gita", "X-2 [] " + signers},
 	} {
 		out, err := read(c.caller, c.pupil)
-		got := fmt.Sprintf("%s %s %v %d %s, %s, %s",
-			out.Class, out.Code, out.Dates, out.Hidden, out.Teacher.Name, out.Counsellor.Name, out.Principal.Name)
+		got := fmt.Sprintf("%s %v %s, %s, %s",
+			out.Class, out.Causes, out.Teacher.Name, out.Counsellor.Name, out.Principal.Name)
 		if err != nil || got != c.want || out.Meeting != today+1 {
 			t.Errorf("%s for %s: %s on %s, %v; want %s", c.caller, c.pupil, got, out.Meeting, err, c.want)
 		}
@@ -342,8 +343,8 @@ func TestReportsBeginWithTheFirstCountedDay(t *testing.T) {
 	letter, err := schooltest.Read(s.School, s.admin, func(scope *access.Scope) (Summons, error) {
 		return ReadSummons(scope, s.id["Ani"], s.query(""))
 	})
-	if err != nil || letter.Judged.Since != first+2 || len(letter.Dates) == 0 || letter.Dates[0].Day != first+3 {
-		t.Errorf("the summons is about %v with the dates %v: %v", letter.Judged, letter.Dates, err)
+	if err != nil || letter.Judged.Since != first+2 || len(letter.Causes) == 0 || letter.Causes[0].Dates[0].Day != first+3 {
+		t.Errorf("the summons is about %v with the dates %v: %v", letter.Judged, letter.Causes, err)
 	}
 }
 

@@ -56,14 +56,3 @@ func (r Rule) Share(t attendance.Totals) int {
 	}
 	return t.Rate(100)
 }
-
-// minSick is the fewest sick days with which a pupil counts as often sick. It is a school week, so that one short cold
-// is not enough.
-const minSick = 5 * attendance.WholeDay
-
-// isOftenSick reports whether the sick days alone reach the limit of the missed share.
-func (l Limits) isOftenSick(t attendance.Totals) bool {
-	var onlySick attendance.Totals
-	onlySick[attendance.Sick], onlySick[attendance.Present] = t[attendance.Sick], t.SchoolDays()-t[attendance.Sick]
-	return l.MissedPercent > 0 && t[attendance.Sick] >= minSick && onlySick.Rate(100) >= l.MissedPercent
-}

@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/store"
 )
 
 // This file contains the scan that all reports of this package share. It reads the members of the selected classes in
@@ -47,7 +48,7 @@ func (e UnfinishedError) Error() string {
 	return fmt.Sprintf("report is unfinished: %d of %d batches are computed", e.Done, e.Of)
 }
 
-// Survey contains the data that a [List] and [Weeks] have in common.
+// Survey contains the data that a [List], a [Table] and [Weeks] have in common.
 type Survey struct {
 	Selection
 	Today  attendance.Day
@@ -130,13 +131,30 @@ func (v *Survey) addToBatch(ids []uint64) {
 // member is a person with the attendance codes of the evaluated days.
 type member struct {
 	past.Person
-	visible     attendance.DaySet // the days that the caller may see
-	departments []uint64          // ids of all groups that are departments instead of classes
+	recorded past.Days         // like Person.Days, but withEarlier leaves it as it is
+	visible  attendance.DaySet // the days that the caller may see
+	coverage attendance.Coverage
+
+	// These fields are valid only until the next member is visited, and only in its transaction.
+	tx       *store.ReadTx
+	calendar *attendance.JudgeInput // the school's calendar and schedules, with the person's memberships
+
+	// Only withEarlier sets these fields.
+	earlier      []attendance.EarlierTotals
+	omitsEarlier bool // the period contains days of totals from a paper register that are not in earlier
 }
 
 // letters returns the member's attendance codes on some of the evaluated days.
 func (m *member) letters(days attendance.DayRange) []attendance.Letters {
 	return m.Within(days).Letters
+}
+
+// tally returns the member's totals on some of the evaluated days. It names only those days with an unknown code that
+// the caller may see.
+func (m *member) tally(days attendance.DayRange) recap.Tally {
+	t := recap.TallyOf(days.Since, m.recorded.Within(days).Letters, m.earlier)
+	t.NotTaken = slices.DeleteFunc(t.NotTaken, func(s recap.Session) bool { return !m.visible.Overlaps(s.Day.Only()) })
+	return t
 }
 
 // addNotTaken adds the unknown attendance codes of some days, as far as the caller may see them.
@@ -155,7 +173,7 @@ func (v *Survey) addWeeks(to []Week, m *member, days attendance.DayRange) {
 
 // run reads the selection, calls prepare on the same state, and then visit for each member.
 func (v *Survey) run(
-	ctx context.Context, r Reader, q *input.Query, prepare func(*access.Scope) error, visit func(*member),
+	ctx context.Context, r Reader, q *input.Query, prepare func(*access.Scope) error, visit func(*member) error,
 ) (err error) {
 	c := r.Caller
 	missing := c.Incomplete()
@@ -186,7 +204,7 @@ func (v *Survey) run(
 }
 
 // judge computes the attendance codes of some users, and calls visit for each of them.
-func (v *Survey) judge(view *access.Scope, kept *past.Index, ids []uint64, visit func(*member)) error {
+func (v *Survey) judge(view *access.Scope, kept *past.Index, ids []uint64, visit func(*member) error) error {
 	all, errPeople := kept.Read(view.ReadTx, ids, v.Judged, v.now)
 	site, err := view.SiteFacts(v.Judged.Widen(1))
 	if err := cmp.Or(errPeople, err); err != nil {
@@ -199,10 +217,13 @@ func (v *Survey) judge(view *access.Scope, kept *past.Index, ids []uint64, visit
 			return err
 		}
 		v.newCodes += person.Added
-		// site contains the school's calendar and schedules. With the person's memberships, it shows which days count.
 		site.Groups, site.Classless = person.Groups, person.Classless
-		v.Coverage = v.Coverage.With(site.Coverage(v.Judged, 0))
-		visit(&member{person, visible, site.Departments})
+		m := member{Person: person, recorded: person.Days, visible: visible, tx: view.ReadTx, calendar: &site}
+		m.coverage = site.Coverage(v.Judged, 0)
+		v.Coverage = v.Coverage.With(m.coverage)
+		if err := visit(&m); err != nil {
+			return err
+		}
 	}
 	return nil
 }

@@ -66,26 +66,30 @@ func (sel Selection) among(view *access.Scope, visible []attendance.Group) ([]at
 	return visible[i : i+1], nil
 }
 
-// Order is a sort order for pupils. An order by a statistic puts the highest value first.
+// Order is a sort order for pupils. An order by a statistic puts the worst value first.
 type Order string
 
 // The orders.
 const (
-	ByRisk   Order = "risk"   // by how much the pupil exceeds the limits
-	ByAbsent Order = "absent" // days absent without an excuse
-	ByMissed Order = "missed" // share of school days missed
-	ByStreak Order = "streak" // longest run of absent days
-	ByLate   Order = "late"
-	ByTrend  Order = "trend" // recent rise of the missed share
-	ByName   Order = "name"
-	ByClass  Order = "class"
+	ByRisk    Order = "risk"   // by how much the pupil exceeds the limits
+	ByAbsent  Order = "absent" // days absent without an excuse
+	ByMissed  Order = "missed" // share of school days missed
+	ByStreak  Order = "streak" // longest run of absent days
+	ByLate    Order = "late"
+	ByTrend   Order = "trend" // recent rise of the missed share
+	BySick    Order = "sick"
+	ByExcused Order = "excused"
+	ByUnknown Order = "unknown" // days on which attendance was not taken
+	ByPresent Order = "present" // share of school days attended
+	ByName    Order = "name"
+	ByClass   Order = "class"
 )
 
 // Orders returns the names of all orders, the default first.
 func Orders() []string {
 	return []string{
 		string(ByRisk), string(ByAbsent), string(ByMissed), string(ByStreak), string(ByLate), string(ByTrend),
-		string(ByName), string(ByClass),
+		string(BySick), string(ByExcused), string(ByUnknown), string(ByPresent), string(ByName), string(ByClass),
 	}
 }
 
@@ -98,17 +102,43 @@ func readOrder(q *input.Query) Order {
 	return Order(name)
 }
 
+// Ascends reports whether the order puts the lowest value first.
+func (o Order) Ascends() bool { return o == ByName || o == ByClass || o == ByPresent }
+
+// code returns the attendance code whose days the order compares, or 0. Such an order has the name of its code.
+func (o Order) code() attendance.Code {
+	switch o {
+	case ByLate:
+		return attendance.Late
+	case BySick:
+		return attendance.Sick
+	case ByExcused:
+		return attendance.Excused
+	case ByAbsent:
+		return attendance.Absent
+	case ByUnknown:
+		return attendance.Unknown
+	default:
+		return 0
+	}
+}
+
 // figure returns the pupil's value that the order compares. The highest value comes first.
 func (o Order) figure(p *Pupil) int {
+	const millionths = 1_000_000 // They separate shares with the same percentage.
 	switch o {
-	case ByAbsent:
-		return int(p.Totals[attendance.Absent])
+	case ByLate, BySick, ByExcused, ByAbsent, ByUnknown:
+		return int(p.Totals[o.code()])
 	case ByMissed:
-		return p.rule.counted(p.Totals).Rate(1_000_000) // Millionths separate shares with the same percentage.
+		return p.rule.counted(p.Rated).Rate(millionths)
+	case ByPresent:
+		missed, isKnown := p.Absent(millionths)
+		if !isKnown {
+			return -1
+		}
+		return missed
 	case ByStreak:
 		return p.Streak
-	case ByLate:
-		return int(p.Totals[attendance.Late])
 	case ByTrend:
 		return p.Trend.Points()
 	case ByClass:

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
@@ -23,18 +24,12 @@ type Summons struct {
 
 	Days   attendance.DayRange // the selected days
 	Judged attendance.DayRange // the part of Days up to today in which the pupil's attendance counts
-	Totals attendance.Totals
-	// NotTaken lists the sessions (blocks of school hours) that Totals omits because attendance was not taken, as far
-	// as the caller may see them.
-	NotTaken recap.NotTaken
+	// Tally names only those days without attendance that the caller may see.
+	recap.Tally
 
-	// Code is the cause of the letter, and Dates lists the days with that code. Code is A (absent) if the pupil has
-	// such a day, and otherwise the more frequent of I (excused) and T (late). It is zero if the pupil has none of the
-	// three, so that there is no cause for a letter.
-	Code  attendance.Code
-	Dates []Date
-	// Hidden counts the days with Code that Dates omits, because the calling teacher may not see them.
-	Hidden attendance.Halves
+	// Causes contains the days that were absent, excused or late, in that order. Without any, there is no cause for a
+	// letter.
+	Causes []Cause
 
 	Meeting attendance.Day // the proposed day of the meeting: the next school day
 
@@ -45,6 +40,15 @@ type Summons struct {
 	IsActing bool
 }
 
+// Cause lists a pupil's days with one attendance code.
+type Cause struct {
+	Code  attendance.Code
+	Dates []Date
+	// Hidden and Copied count the days that Dates omits: those that the calling teacher may not see, and those from a
+	// paper register.
+	Hidden, Copied attendance.Halves
+}
+
 // Date is a day, or half of one.
 type Date struct {
 	Day    attendance.Day
@@ -52,17 +56,18 @@ type Date struct {
 }
 
 // ReadSummons returns the summons for a pupil. The caller must have permission to see the pupil's last evaluated day in
-// a class. The query parameters from and to select the days. If q has an invalid parameter, ReadSummons uses the
-// current semester.
+// a class. The query parameters from and to select the days. If they are invalid or begin after today, ReadSummons
+// records that in q, and uses the current semester.
 func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, err error) {
 	view, today := viewOf(s), s.Today()
-	if out.Days = recap.ReadDates(q, today); q.Done() != nil {
+	out.Days = recap.ReadDates(q, today)
+	if out.Days.Since > today {
+		q.Wrong("from", invalid.OutOfRange)
+	}
+	if q.Done() != nil {
 		out.Days = recap.Semester(today)
 	}
 	out.Judged = out.Days.Within(attendance.DayRange{Until: today + 1})
-	if out.Judged.IsEmpty() {
-		out.Judged = today.Only()
-	}
 	if err := view.NeedSome(pupil, attendance.Always()); err != nil {
 		return out, err
 	}
@@ -70,7 +75,11 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 	// Compute the pupil's attendance codes, and check the permission for the last day in a class.
 	v := Survey{Judged: out.Judged, now: s.Now()}
 	var m member
-	if err := v.judge(view, new(past.Index), []uint64{pupil}, func(judged *member) { m = *judged }); err != nil {
+	keep := func(judged *member) error {
+		m = *judged
+		return nil
+	}
+	if err := v.judge(view, new(past.Index), []uint64{pupil}, keep); err != nil {
 		return out, err
 	}
 	if m.Role != attendance.Student || m.Erased {
@@ -84,43 +93,47 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 
 	// Total the days from the first on which attendance counts to that last day.
 	out.Pupil = m.User
-	if !v.Coverage.IsEmpty() {
-		out.Judged.Since = max(out.Judged.Since, v.Coverage.Since)
+	m, err = m.withEarlier(out.Days)
+	if err != nil {
+		return out, err
+	}
+	if !m.coverage.IsEmpty() {
+		out.Judged.Since = max(out.Judged.Since, m.coverage.Since)
+	}
+	if len(m.earlier) > 0 {
+		out.Judged.Since = min(out.Judged.Since, m.earlier[0].First)
 	}
 	days := attendance.DayRange{Since: out.Judged.Since, Until: max(out.Judged.Since, last+1)}
-	out.count(m.letters(days), m.visible)
-	m.addNotTaken(&out.NotTaken, days)
+	out.Tally = m.tally(days)
+	for _, code := range []attendance.Code{attendance.Absent, attendance.Excused, attendance.Late} {
+		if out.Totals[code] > 0 {
+			out.Causes = append(out.Causes, m.cause(code, days))
+		}
+	}
 	if out.Meeting, err = nextSchoolDay(s.ReadTx, m.User, today); err != nil {
 		return out, err
 	}
 	return out, cmp.Or(out.readClass(view, classes, last), out.readGuardians(view), out.readSigners(view))
 }
 
-// count totals the attendance codes from the first evaluated day on, chooses Code, and finds its dates. visible
-// contains the days that the caller may see.
-func (out *Summons) count(letters []attendance.Letters, visible attendance.DaySet) {
-	out.Totals.Add(letters...)
-	out.Code = attendance.Absent
-	if out.Totals[attendance.Absent] == 0 {
-		out.Code = slices.MaxFunc([]attendance.Code{attendance.Late, attendance.Excused},
-			func(a, b attendance.Code) int { return cmp.Compare(out.Totals[a], out.Totals[b]) })
-	}
-	if out.Totals[out.Code] == 0 {
-		out.Code = 0
-		return
-	}
-
-	for i, l := range letters {
+// cause finds the member's days with an attendance code.
+func (m *member) cause(code attendance.Code, days attendance.DayRange) Cause {
+	c := Cause{Code: code, Copied: recap.TallyOf(days.Since, nil, m.earlier).Totals[code]}
+	for i, letters := range m.letters(days) {
 		var t attendance.Totals
-		t.Add(l)
-		switch day := out.Judged.Since + attendance.Day(i); {
-		case t[out.Code] == 0:
-		case visible.Overlaps(day.Only()):
-			out.Dates = append(out.Dates, Date{day, t[out.Code]})
-		default:
-			out.Hidden += t[out.Code]
+		t.Add(letters)
+		if t[code] == 0 {
+			continue
+		}
+
+		day := days.Since + attendance.Day(i)
+		if m.visible.Overlaps(day.Only()) {
+			c.Dates = append(c.Dates, Date{day, t[code]})
+		} else {
+			c.Hidden += t[code]
 		}
 	}
+	return c
 }
 
 // readClass reads the first of the pupil's classes on a day, and its teacher.
@@ -210,4 +223,13 @@ func nextSchoolDay(tx *store.ReadTx, u attendance.User, today attendance.Day) (a
 		}
 	}
 	return days.Since, nil
+}
+
+// HasSchool reports whether the pupil has school on a day.
+func (out *Summons) HasSchool(tx *store.ReadTx, day attendance.Day) (bool, error) {
+	f, err := tx.ScheduleOf(out.Pupil, day.Only())
+	if err != nil {
+		return false, err
+	}
+	return len(f.Timetable(day)) > 0, nil
 }

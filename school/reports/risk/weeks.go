@@ -46,7 +46,7 @@ func (w *Weeks) prepare(*access.Scope) error {
 }
 
 // add counts each day of a member for the classes of that day.
-func (w *Weeks) add(m *member) {
+func (w *Weeks) add(m *member) error {
 	var counted attendance.DaySet
 	for id, stays := range m.Groups {
 		class := w.byID[id]
@@ -73,6 +73,7 @@ func (w *Weeks) add(m *member) {
 		w.addWeeks(w.Total, m, days)
 		w.NotTaken.Add(days.Since, m.letters(days)...)
 	}
+	return nil
 }
 
 func isSchoolDay(l attendance.Letters) bool {

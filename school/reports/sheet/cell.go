@@ -28,6 +28,7 @@ type Cell struct {
 	Class   string // CSS class on a page, such as an attendance code; "" for the column's class
 	Href    string // link target on a page; "" for no link
 	Changed bool   // a page marks the cell as different from the previous stored copy of the report
+	Marked  bool   // the value has reached a limit; pages and workbooks make it stand out
 	Hatched bool   // a workbook with the layout Paper fills the cell with diagonal lines
 
 	kind   kind

@@ -89,7 +89,7 @@ func (t Table) linesAbove() []line {
 
 // styleOf returns the style of a cell in the rows.
 func (t *Table) styleOf(column int, c *Cell) style {
-	s := style{format: formats[c.kind]}
+	s := style{format: formats[c.kind], bold: c.Marked, shaded: c.Marked}
 	switch {
 	case t.Layout != Paper:
 		return s

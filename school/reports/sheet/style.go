@@ -21,8 +21,8 @@ var formats = [...]format{
 
 // style is the formatting of a cell in a workbook.
 type style struct {
-	format                                 format
-	bold, ruled, centred, hatched, wrapped bool
+	format                                         format
+	bold, ruled, centred, hatched, shaded, wrapped bool
 }
 
 // definition returns the style in the terms of excelize.
@@ -30,7 +30,8 @@ func (s style) definition() *excelize.Style {
 	const (
 		builtInTime, builtInText = 21, 49
 		thinLine, lightUpPattern = 1, 14
-		grey                     = "808080"
+		solidPattern             = 1
+		grey, lightGrey          = "808080", "D0D0D0"
 	)
 	d := &excelize.Style{
 		Font:      &excelize.Font{Family: "Calibri", Size: 11, Bold: s.bold},
@@ -52,6 +53,9 @@ func (s style) definition() *excelize.Style {
 	}
 	if s.hatched {
 		d.Fill = excelize.Fill{Type: "pattern", Pattern: lightUpPattern, Color: []string{grey}}
+	}
+	if s.shaded {
+		d.Fill = excelize.Fill{Type: "pattern", Pattern: solidPattern, Color: []string{lightGrey}}
 	}
 	if s.ruled {
 		for _, side := range []string{"left", "right", "top", "bottom"} {

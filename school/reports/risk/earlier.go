@@ -1,0 +1,28 @@
+package risk
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/reports/recap"
+)
+
+// withEarlier returns the pupil with the totals from a paper register that a period includes, as the report card has
+// them. Those totals replace the attendance codes of their dates, so the result's Letters are empty on these dates.
+func (m member) withEarlier(period attendance.DayRange) (_ member, err error) {
+	m.earlier, m.omitsEarlier, err = recap.ReadEarlier(m.tx, m.ID, period)
+	if err != nil || len(m.earlier) == 0 {
+		return m, err
+	}
+
+	m.Letters = slices.Clone(m.Letters) // The cache shares them.
+	for _, x := range m.earlier {
+		if days := x.Days().Within(m.coverage.Period); !days.IsEmpty() {
+			clear(m.letters(days))
+		}
+		if x.First == period.Since && m.calendar.Lacking(period, x).IsEmpty() {
+			m.coverage.Since = m.coverage.Period.Since
+		}
+	}
+	return m, nil
+}

@@ -1,0 +1,177 @@
+package http_test
+
+import (
+	"fmt"
+	"html"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+var pupilRows = regexp.MustCompile(`(?s)<tr id="pupil-\d+">(.*?)</tr>`)
+
+// wantPupilRows checks the rows of the table of pupils. A star follows each marked number.
+func (s school) wantPupilRows(who int, path string, want ...string) {
+	s.t.Helper()
+	var got []string
+	for _, row := range pupilRows.FindAllStringSubmatch(s.page(who, path), -1) {
+		got = append(got, wordsOf(strings.ReplaceAll(row[1], "</mark>", "*")))
+	}
+	if !slices.Equal(got, want) {
+		s.t.Errorf("%s has\n%s\nwant\n%s", path, strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+}
+
+// addressBehind returns the URL of the first link on a page that contains some words.
+func (s school) addressBehind(who int, path, words string) string {
+	s.t.Helper()
+	links := regexp.MustCompile(`(?s)<a [^>]*?href="([^"]*)"[^>]*>.*?</a>`)
+	_, content, _ := strings.Cut(s.page(who, path), "<main")
+	for _, link := range links.FindAllStringSubmatch(content, -1) {
+		if strings.Contains(link[0], words) {
+			return html.UnescapeString(link[1])
+		}
+	}
+	s.t.Fatalf("%s has no link with %q", path, words)
+	return ""
+}
+
+// newSchoolWithLatecomers returns a school on 1 December. In November, Ani was late twice and Budi three times, and
+// Citra was always on time.
+func newSchoolWithLatecomers(t *testing.T) school {
+	t.Helper()
+	s := newSchool(t)
+	s.setClock("2026-12-01", "07:10")
+	s.token[adminID], s.token[teacherID] = "", ""
+	for _, pupil := range []int{3, 4, 5} {
+		note := fmt.Sprintf(`{"user_id":%d,"first":"2026-11-01","last":"2026-11-30","code":"on_duty"}`, pupil)
+		s.must(adminID, "POST /notes", note)
+	}
+	for pupil, days := range map[int][]int{3: {3, 4}, 4: {3, 5, 10}} {
+		for _, day := range days {
+			s.correctInNovember(pupil, day, "late")
+		}
+	}
+	return s
+}
+
+func (s school) correctInNovember(pupil, day int, code string) {
+	s.t.Helper()
+	body := fmt.Sprintf(`{"user_id":%d,"date":"2026-11-%02d","code":%q,"reason":"x"}`, pupil, day, code)
+	s.must(adminID, "POST /corrections", body)
+}
+
+func TestPupilsWhoWereLateThreeTimesArePrintedAlone(t *testing.T) {
+	t.Parallel()
+	s := newSchoolWithLatecomers(t)
+
+	path := "/recap?month=2026-11"
+	for _, words := range []string{"Table of pupils", "Sort by days late", "Late on at least 3 days"} {
+		path = s.addressBehind(adminID, path, words)
+	}
+	const budi = "Budi X-1 3 0 0 0 0 100"
+	s.wantPupilRows(adminID, path, budi)
+	s.wantWords(adminID, path, "Late on at least 3 days: 1 All classes · November 2026")
+	wantParts(t, wordsOf(between(t, s.page(adminID, path), `<p class="printed">`, "</p>")), "07:10 , 1 Dec 2026")
+
+	file := s.workbookWords(adminID, s.addressBehind(adminID, path, "Excel"))
+	wantParts(t, file, "Late on at least 3 days · All classes · November 2026", budi, "T late · S sick")
+	wantAbsent(t, file, "Ani", "Citra")
+
+	// Another class or period keeps the selected rows.
+	s.wantPupilRows(adminID, s.addressBehind(adminID, path, "Semester 1, 2026/2027"), budi)
+	s.wantPupilRows(adminID, s.addressBehind(adminID, path, ">X-2<"))
+	s.wantPage(s.get(adminID, "/at-risk?sort=name&at_least=3"), http.StatusBadRequest)
+}
+
+func TestEveryColumnOfThePupilsSorts(t *testing.T) {
+	t.Parallel()
+	s := newSchoolWithLatecomers(t)
+	s.correctInNovember(5, 11, "sick")
+	s.correctInNovember(5, 12, "sick")
+	s.correctInNovember(4, 11, "excused")
+	s.correctInNovember(3, 11, "absent")
+	const ani, budi, citra = "Ani X-1 2 0 0 1 0 96", "Budi X-1 3 0 1 0 0 96", "Citra X-2 0 2 0 0 0 92"
+
+	for column, want := range map[string][]string{
+		"name": {ani, budi, citra}, "class": {ani, budi, citra}, "days late": {budi, ani, citra},
+		"days sick": {citra, ani, budi}, "days excused": {budi, ani, citra}, "days absent": {ani, budi, citra},
+		"days not taken": {ani, budi, citra}, "attendance": {citra, ani, budi},
+	} {
+		path := s.addressBehind(adminID, "/at-risk?all=true", "Sort by "+column)
+		s.wantPupilRows(adminID, path, want...)
+		if n := strings.Count(s.page(adminID, path), "aria-sort="); n != 1 {
+			t.Errorf("the order by %s marks %d columns as sorted", column, n)
+		}
+	}
+}
+
+func TestOnlyKnownDaysMakeAPupilNeverMissing(t *testing.T) {
+	t.Parallel()
+	s := newSchoolWithLatecomers(t)
+	const november = "/at-risk?from=2026-11-01&to=2026-11-30"
+	s.wantWords(adminID, november, "Need attention Never missing or late 1 All 3")
+	s.wantPupilRows(adminID, s.addressBehind(adminID, november, "Never missing"), "Citra X-2 0 0 0 0 0 100")
+
+	// No day of December is known yet.
+	s.wantPupilRows(adminID, "/at-risk?from=2026-12-01&never_missing=true")
+	s.wantPupilRows(adminID, "/at-risk?from=2026-12-01&all=true&group_id=2", "Citra X-2 0 0 0 0 0")
+
+	// Nobody takes attendance on 1 December.
+	s.setClock("2026-12-02", "06:00")
+	s.token[adminID] = ""
+	s.wantPupilRows(adminID, "/at-risk?never_missing=true")
+	s.wantPupilRows(adminID, "/at-risk?all=true&group_id=2", "Citra X-2 0 0 0 0 1 100")
+	s.wantPupilRows(adminID, "/at-risk?from=2026-12-01&all=true&group_id=2", "Citra X-2 0 0 0 0 1")
+	const note = "? = not taken, and left out of the figures: 1 December 2026"
+	s.wantWords(adminID, "/at-risk?all=true", note)
+	wantParts(t, s.workbookWords(adminID, "/at-risk/excel?all=true"), note)
+}
+
+func TestPaperTotalsCountTowardsTheLimits(t *testing.T) {
+	t.Parallel()
+	s := newSchoolWithLatecomers(t)
+	s.must(adminID, "POST /earlier-totals", `{"user_id":5,"last":"2026-10-31","absent":5}`)
+
+	s.wantPupilRows(adminID, "/at-risk", "Citra X-2 0 0 0 5* 0 100 Summons")
+	s.wantPupilRows(adminID, "/at-risk?never_missing=true")
+	notes := []string{"Includes totals from the paper register until 31 Oct", "A marked number has reached"}
+	s.wantWords(adminID, "/at-risk", notes...)
+	wantParts(t, s.workbookWords(adminID, "/at-risk/excel?sort=name"), append(notes, "Citra X-2 0 0 0 5 0 100")...)
+	s.wantWords(adminID, "/dashboard", "1 pupil")
+	wantParts(t, string(s.must(adminID, "GET /at-risk", "").body), `"reasons":["absent"]`, `"absent":5,`,
+		`"school_days":25,"percent":0,`, `"earlier_totals":[{"first":"2026-07-01","last":"2026-10-31",`)
+	s.wantWords(adminID, "/people/5/summons", "from 1 July 2026", "Absent 5", "Absent on days in the paper register: 5")
+
+	// The totals cannot be split, so a shorter period omits them, and says so.
+	s.wantPupilRows(adminID, "/at-risk?from=2026-10-01&never_missing=true")
+	s.wantWords(adminID, "/at-risk?from=2026-10-01&all=true", "Totals from the paper register are not included")
+}
+
+func TestWorkbookMarksTheSameNumbersAsTheTableOfPupils(t *testing.T) {
+	t.Parallel()
+	s := newSchoolWithLatecomers(t)
+	s.must(adminID, "PUT /at-risk/limits", strings.Replace(lowLimits, `"late_days":1`, `"late_days":3`, 1))
+	s.wantPupilRows(adminID, "/at-risk?all=true&group_id=1", "Budi X-1 3* 0 0 0 0 100 Summons", "Ani X-1 2 0 0 0 0 100")
+
+	book := s.workbook(s.get(adminID, "/at-risk/excel?all=true&group_id=1").body)
+	for days, want := range map[string]bool{"3": true, "2": false} {
+		cells, err := book.SearchSheet("X-1", days)
+		if err != nil || len(cells) != 1 {
+			t.Fatalf("the number %s is in the cells %v: %v", days, cells, err)
+		}
+		id, err := book.GetCellStyle("X-1", cells[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		style, err := book.GetStyle(id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := style.Font != nil && style.Font.Bold; got != want {
+			t.Errorf("the number %s is marked: %t, want %t", days, got, want)
+		}
+	}
+}
