@@ -30,7 +30,7 @@ type Plan struct {
 }
 
 // AtSemesterEnd returns the plan of a school on the last school day of a semester, with 8 staff for 100 pupils. A
-// school of up to 1,500 pupils has the history of the whole semester, and a larger school has two months. The newest
+// school of up to 5,000 pupils has the history of the whole semester, and a larger school has two months. The newest
 // release can restore its backup.
 func AtSemesterEnd(pupils int) (Plan, error) {
 	jakarta, err := time.LoadLocation("Asia/Jakarta")
@@ -39,7 +39,7 @@ func AtSemesterEnd(pupils int) (Plan, error) {
 	}
 	friday := time.Date(timeshift.FutureYear(time.Now()), time.June, 29, 8, 5, 0, 0, jakarta)
 	p := Plan{Pupils: pupils, Staff: pupils * 8 / 100, Days: 62, Level: release.Previous().Level, Now: friday}
-	if pupils <= 1_500 {
+	if pupils <= 5_000 {
 		p.Days = friday.YearDay() - 1
 	}
 	return p, nil

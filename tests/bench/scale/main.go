@@ -1,8 +1,9 @@
 // Command scale benchmarks a large school on the last day of a semester, with a real process behind nginx, on Linux.
 //
 // For each size and binary it takes every kind of action that the pages offer, opens the most expensive pages after a
-// restart, works on one class, and runs three school-wide actions at once beside check-ins. It prints one column for
-// each. The node's CPU time stands beside each wait, because other work on the machine lengthens only the wait.
+// restart, reads the table of all pupils, works on one class, and runs three school-wide actions at once beside
+// check-ins. It prints one column for each. The node's CPU time stands beside each wait, because other work on the
+// machine lengthens only the wait.
 package main
 
 import (
@@ -32,6 +33,7 @@ type options struct {
 // parts are the measurements by name. Only cold depends on another part: it also opens the survey's slowest pages.
 var parts = map[string]func(*run, context.Context) error{
 	"survey": (*run).survey, "cold": (*run).cold, "class": (*run).oneClass, "crowd": (*run).crowd,
+	"pupils": (*run).pupilTable,
 }
 
 func main() {
@@ -39,7 +41,7 @@ func main() {
 	flag.StringVar(&o.sizes, "pupils", "1500,15000", "sizes of the school, separated by commas")
 	flag.StringVar(&o.binaries, "hadir", "",
 		"binaries with the overlay of tests/timeshift, separated by commas (default: builds this source)")
-	flag.StringVar(&o.parts, "only", "survey,cold,class,crowd", "parts, separated by commas")
+	flag.StringVar(&o.parts, "only", "survey,cold,pupils,class,crowd", "parts, separated by commas")
 	flag.StringVar(&o.data, "data", "", "directory that keeps the generated schools for later runs")
 	flag.BoolVar(&o.isVerbose, "v", false, "print every action")
 	flag.Parse()
