@@ -25,6 +25,10 @@ func (s *Site) pupilTableRoutes() []auth.Route {
 	}
 }
 
+// codesPerTable replaces codesPerReport for the table, because its user waits for nothing else. It exceeds a semester of
+// 5,000 pupils.
+const codesPerTable = 1_000_000
+
 // tableLink contains everything that the URL of a table of pupils selects.
 type tableLink struct {
 	risk.Selection
@@ -88,7 +92,9 @@ func openPupilTable(r *request) (attachment, error) {
 // readPupilTable reads one part of the table. While the report is still being computed, it shows the progress instead.
 func readPupilTable(r *request, d *ui.PupilTable) error {
 	lang, choice := langOf(r.Request), r.readPartChoice()
-	t, err := readLabelledTable(r, r.reports())
+	reports := r.reports()
+	reports.MaxNewCodes = codesPerTable
+	t, err := readLabelledTable(r, reports)
 	if progress := progressOfReport(err); progress != nil {
 		return showReportProgress(r, ui.ReportProgress{Progress: *progress})
 	}

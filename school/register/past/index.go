@@ -19,14 +19,19 @@ const lagPerUser = 50
 // Index caches the past attendance codes of each person who was read. The zero value is ready for use, and its methods
 // may be called concurrently.
 type Index struct {
-	// mu is held while some people are evaluated, so that concurrent callers compute their past days only once.
-	mu      sync.Mutex
-	events  store.EventFollower
-	deleted deletions                 // the progress of retention at the last read
-	people  map[uint64]Days           // the cache, by user id
-	until   attendance.Day            // all cached days are before this day
-	facts   map[factID]attendance.Day // the first day of each stored entry, such as a sick note; see noteFirstDay
-	roles   map[uint64]role           // each user's role after the last event that the index has read
+	// A read holds the lock in turns that its first user selects. Concurrent reads of the same people thus compute their
+	// past days only once, while reads of other people run in parallel. The length is a prime, so that classes of equal
+	// size use all locks.
+	turns [61]sync.Mutex
+
+	mu       sync.Mutex // guards the following fields
+	discards uint64     // counts how often cached days were discarded
+	events   store.EventFollower
+	deleted  deletions                 // the progress of retention at the last read
+	people   map[uint64]Days           // the cache, by user id
+	until    attendance.Day            // all days that are cached or being computed are before this day
+	facts    map[factID]attendance.Day // the first day of each stored entry, such as a sick note; see noteFirstDay
+	roles    map[uint64]role           // each user's role after the last event that the index has read
 }
 
 // deletions is the progress of retention, which deletes the attendance codes of old days without an event.
@@ -88,39 +93,77 @@ type Person struct {
 func (x *Index) Read(
 	tx *store.ReadTx, users []uint64, days attendance.DayRange, now attendance.Millis,
 ) ([]Person, error) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	if err := x.follow(tx); err != nil {
-		return nil, err
+	if len(users) == 0 {
+		return nil, nil
 	}
+	turn := &x.turns[users[0]%uint64(len(x.turns))]
+	turn.Lock()
+	defer turn.Unlock()
 
-	// The days before over are final, and may be cached. open contains the days to compute: at least the period's last
-	// day, so that the read returns the current user, and all days from the first that is not final or not cached.
-	today, _ := tx.Params().Zone.Day(min(now, tx.Meta().Clock))
-	over := min(today-reach, days.Until)
-	open := attendance.DayRange{Since: max(days.Since, min(over, days.Until-1)), Until: days.Until}
-	for _, id := range users {
-		open.Since = min(open.Since, x.kept(id, days.Since).until())
-	}
-	judged, err := tx.Turnouts(open, now).Letters(users)
+	p, err := x.plan(tx, users, days, now)
 	if err != nil {
 		return nil, err
 	}
+	judged, err := tx.Turnouts(p.open, now).Letters(users)
+	if err != nil {
+		return nil, err
+	}
+	return x.complete(p, judged, days), nil
+}
 
-	// Join the cached and the computed days. A transaction that is older than the index must not add to the cache.
-	all := make([]Person, len(users))
-	mayKeep := over > days.Since && tx.Meta().Seq == x.events.Seq()
+// complete joins the cached and the computed days of a read. It caches the result, unless an event has discarded days
+// since the plan was made.
+func (x *Index) complete(p readPlan, judged []store.Judged, days attendance.DayRange) []Person {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	all := make([]Person, len(judged))
+	mayKeep := p.mayKeep && p.discards == x.discards
 	for i, j := range judged {
-		kept := x.kept(j.User.ID, days.Since)
-		whole := kept.join(Days{open.Since, j.Letters, j.Facts.Groups, j.Facts.Classless})
+		whole := p.kept[i].join(Days{p.open.Since, j.Letters, j.Facts.Groups, j.Facts.Classless})
 		all[i] = Person{User: j.User, Days: whole.Within(days)}
-		if mayKeep && over >= x.people[j.User.ID].until() { // Reading an old period must not evict newer days.
-			x.people[j.User.ID] = whole.Within(attendance.DayRange{Since: whole.Since, Until: over})
-			x.until = max(x.until, over)
-			all[i].Added = int(over - kept.until())
+		if mayKeep && p.over >= x.people[j.User.ID].until() { // Reading an old period must not evict newer days.
+			x.people[j.User.ID] = whole.Within(attendance.DayRange{Since: whole.Since, Until: p.over})
+			all[i].Added = int(p.over - p.kept[i].until())
 		}
 	}
-	return all, nil
+	return all
+}
+
+// readPlan divides the days of a read into those from the cache and those to compute.
+type readPlan struct {
+	kept []Days // the cached days of each user
+	// open contains the days to compute: at least the period's last day, so that the read returns the current user, and
+	// all days from the first that is not final or not cached.
+	open attendance.DayRange
+	over attendance.Day // the days before it are final, and may be cached
+
+	mayKeep  bool   // the read has final days, and its transaction is as new as the index
+	discards uint64 // Index.discards when the plan was made
+}
+
+// plan brings the index up to date, and plans a read.
+func (x *Index) plan(
+	tx *store.ReadTx, users []uint64, days attendance.DayRange, now attendance.Millis,
+) (readPlan, error) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if err := x.follow(tx); err != nil {
+		return readPlan{}, err
+	}
+
+	today, _ := tx.Params().Zone.Day(min(now, tx.Meta().Clock))
+	p := readPlan{over: min(today-reach, days.Until), kept: make([]Days, len(users)), discards: x.discards}
+	p.open = attendance.DayRange{Since: max(days.Since, min(p.over, days.Until-1)), Until: days.Until}
+	for i, id := range users {
+		p.kept[i] = x.kept(id, days.Since)
+		p.open.Since = min(p.open.Since, p.kept[i].until())
+	}
+
+	p.mayKeep = p.over > days.Since && tx.Meta().Seq == x.events.Seq()
+	if p.mayKeep {
+		x.until = max(x.until, p.over)
+	}
+	return p, nil
 }
 
 // kept returns the cached days of a user if they include the day since. Otherwise it returns empty Days that begin
@@ -143,6 +186,7 @@ func (x *Index) follow(tx *store.ReadTx) error {
 }
 
 func (x *Index) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
+	x.discards++
 	x.people, x.until = make(map[uint64]Days), 0
 	x.facts = make(map[factID]attendance.Day)
 	x.roles = make(map[uint64]role, tx.Meta().Users)
@@ -161,6 +205,7 @@ func (x *Index) discard(since attendance.Day) {
 		return
 	}
 
+	x.discards++
 	x.until = since
 	for id, d := range x.people {
 		if since <= d.Since {

@@ -69,3 +69,44 @@ func TestEventDiscardsOnlyTheDaysThatItMayChange(t *testing.T) {
 		}
 	}
 }
+
+func TestReadThatAnEventOvertakesIsNotCached(t *testing.T) {
+	s := schooltest.NewAt(t, attendance.DefaultParams().Zone.At(schooltest.Monday-1, 12*60).Time())
+	days := attendance.DayRange{Since: s.Today(), Until: s.Today() + 31}
+	users := []uint64{s.AddUser("Ani", attendance.Student)}
+	s.AddGroup("7A", attendance.Class, users)
+	s.AddSchedule(0, facts.UsualWeek())
+	s.At(days.Until-1, "18:00")
+	sick := attendance.Note{
+		UserID: users[0], Dates: attendance.Dates{First: days.Since + 2, Last: days.Since + 2},
+		Code: attendance.Sick, State: attendance.Approved,
+	}
+
+	for _, c := range []struct {
+		name string
+		body attendance.Body
+		kept int
+	}{
+		{"an arrival", attendance.CheckIn{UserID: users[0], Kind: attendance.In}, 28},
+		{"a note for a past day", attendance.PutFact{Content: sick}, 0},
+	} {
+		var x Index
+		var p readPlan
+		var judged []store.Judged
+		s.Must(s.State.View(func(tx *store.ReadTx) (err error) {
+			p, err = x.plan(tx, users, days, s.Now())
+			if err != nil {
+				return err
+			}
+			judged, err = tx.Turnouts(p.open, s.Now()).Letters(users)
+			return err
+		}))
+
+		s.Do(c.body)
+		s.Must(s.State.View(x.follow))
+		x.complete(p, judged, days)
+		if kept := len(x.people[users[0]].Letters); kept != c.kept {
+			t.Errorf("%s leaves %d days in the cache, want %d", c.name, kept, c.kept)
+		}
+	}
+}

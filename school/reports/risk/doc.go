@@ -15,8 +15,8 @@
 //
 // # Trade-offs
 //
-//   - A school is evaluated in several short transactions, to avoid holding an old snapshot for seconds. Each pupil
-//     is read in one transaction, and all are evaluated as of the same time. A concurrent change may appear for only
-//     some pupils.
+//   - A school is evaluated in several short transactions, two at a time, to avoid holding an old snapshot for
+//     seconds. Each pupil is read in one transaction, and all are evaluated as of the same time. A concurrent change
+//     may appear for only some pupils.
 //   - Each request computes the last three days and all totals. Earlier attendance codes come from a [past.Index].
 package risk

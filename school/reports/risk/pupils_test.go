@@ -320,17 +320,18 @@ func TestLargeSchoolIsEvaluatedInSeveralTransactions(t *testing.T) {
 
 	// A node goes away after the first of the reads.
 	s.Cluster.Incomplete = func() incomplete.Reasons {
-		return incomplete.NodeAway * incomplete.Reasons(min(s.reads, 1))
+		return incomplete.NodeAway * incomplete.Reasons(min(s.reads.Load(), 1))
 	}
 	reader := s.reader(s.admin)
-	s.reads = 0
+	s.reads.Store(0)
 	query := s.query(fmt.Sprintf("from=%s&to=%s", first+2-days, first+1))
 	l, err := reader.Pupils(t.Context(), query)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if s.reads != 4 || l.Enrolled != pupils || len(l.Pupils) != pupils || l.Incomplete != incomplete.NodeAway {
-		t.Errorf("%d reads found %d of %d pupils, incomplete: %v", s.reads, len(l.Pupils), l.Enrolled, l.Incomplete)
+	reads := s.reads.Load()
+	if reads != 4 || l.Enrolled != pupils || len(l.Pupils) != pupils || l.Incomplete != incomplete.NodeAway {
+		t.Errorf("%d reads found %d of %d pupils, incomplete: %v", reads, len(l.Pupils), l.Enrolled, l.Incomplete)
 	}
 }
 

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"runtime/debug"
 	"slices"
+	"sync"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
@@ -26,6 +28,9 @@ import (
 // about 200 pupils. A class is never split, because a missing check-in counts as an absence only if enough classmates
 // checked in.
 const lettersPerRead = 36_000
+
+// parallelReads is the number of batches that a report computes at the same time. It equals the cores of a small server.
+const parallelReads = 2
 
 // Reader reads the reports for one request.
 type Reader struct {
@@ -186,28 +191,54 @@ func (v *Survey) run(
 	}
 
 	v.Incomplete = missing.On(v.Judged)
-	for i, ids := range v.batches {
+	for done := 0; done < len(v.batches); done += parallelReads {
 		if r.MaxNewCodes > 0 && v.newCodes >= r.MaxNewCodes {
-			return UnfinishedError{Done: i, Of: len(v.batches)}
+			return UnfinishedError{Done: done, Of: len(v.batches)}
 		}
-
-		fresh, err := c.Read(ctx, cluster.Read{MinIndex: v.Fresh.Index}, func(s *access.Scope) error {
-			return v.judge(viewOf(s), r.Past, ids, visit)
-		})
-		if err := cmp.Or(err, ctx.Err()); err != nil {
+		if err := v.readBatches(ctx, r, v.batches[done:min(done+parallelReads, len(v.batches))], visit); err != nil {
 			return err
 		}
-		v.Fresh.Stale = v.Fresh.Stale || fresh.Stale
 		v.Incomplete |= c.Incomplete().On(v.Judged)
 	}
 	return nil
 }
 
-// judge computes the attendance codes of some users, and calls visit for each of them.
-func (v *Survey) judge(view *access.Scope, kept *past.Index, ids []uint64, visit func(*member) error) error {
-	all, errPeople := kept.Read(view.ReadTx, ids, v.Judged, v.now)
+// readBatches computes the attendance codes of some batches at the same time, each in its own transaction. It visits
+// one member at a time.
+func (v *Survey) readBatches(ctx context.Context, r Reader, batches [][]uint64, visit func(*member) error) error {
+	var visiting sync.Mutex
+	var reads sync.WaitGroup
+	errs, fresh := make([]error, len(batches)), make([]cluster.Freshness, len(batches))
+	for i, ids := range batches {
+		reads.Go(func() {
+			defer func() { // The HTTP server recovers only from a panic in the goroutine of its request.
+				if cause := recover(); cause != nil {
+					errs[i] = fmt.Errorf("panic while computing a report: %v\n%s", cause, debug.Stack())
+				}
+			}()
+			fresh[i], errs[i] = r.Caller.Read(ctx, cluster.Read{MinIndex: v.Fresh.Index}, func(s *access.Scope) error {
+				people, err := r.Past.Read(s.ReadTx, ids, v.Judged, v.now)
+				if err != nil {
+					return err
+				}
+				visiting.Lock()
+				defer visiting.Unlock()
+				return v.visitAll(viewOf(s), people, visit)
+			})
+		})
+	}
+	reads.Wait()
+
+	for _, f := range fresh {
+		v.Fresh.Stale = v.Fresh.Stale || f.Stale
+	}
+	return cmp.Or(cmp.Or(errs...), ctx.Err())
+}
+
+// visitAll calls visit for each of some people.
+func (v *Survey) visitAll(view *access.Scope, all []past.Person, visit func(*member) error) error {
 	site, err := view.SiteFacts(v.Judged.Widen(1))
-	if err := cmp.Or(errPeople, err); err != nil {
+	if err != nil {
 		return err
 	}
 

@@ -10,7 +10,7 @@ import (
 )
 
 func TestLimitedReportContinuesUntilItIsFinished(t *testing.T) {
-	const classes, days = 3, 300
+	const classes, days = 2*parallelReads + 1, 300
 	s := newSchool(t, facts.UsualWeek())
 	for class := range classes { // Each class fills a batch.
 		var pupils []uint64
@@ -25,7 +25,7 @@ func TestLimitedReportContinuesUntilItIsFinished(t *testing.T) {
 	r := s.reader(s.admin)
 	r.MaxNewCodes = 1
 	query := fmt.Sprintf("all=true&from=%s&to=%s", first, first+days)
-	for done := 1; done < classes; done++ {
+	for done := parallelReads; done < classes; done += parallelReads {
 		_, err := r.Pupils(t.Context(), s.query(query))
 		if !errors.Is(err, UnfinishedError{Done: done, Of: classes}) {
 			t.Fatalf("call %d: %v", done, err)

@@ -3,6 +3,7 @@ package risk
 import (
 	"context"
 	"net/url"
+	"sync/atomic"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -20,7 +21,7 @@ const first = schooltest.Monday
 type school struct {
 	*schooltest.School
 	admin uint64
-	reads int
+	reads atomic.Int64
 	past  past.Index
 }
 
@@ -35,7 +36,7 @@ func newSchool(t testing.TB, week attendance.Week) *school {
 }
 
 func (s *school) Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error) {
-	s.reads++
+	s.reads.Add(1)
 	return s.School.Read(ctx, how, f)
 }
 

@@ -73,13 +73,17 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 	}
 
 	// Compute the pupil's attendance codes, and check the permission for the last day in a class.
-	v := Survey{Judged: out.Judged, now: s.Now()}
+	people, err := new(past.Index).Read(s.ReadTx, []uint64{pupil}, out.Judged, s.Now())
+	if err != nil {
+		return out, err
+	}
+	v := Survey{Judged: out.Judged}
 	var m member
 	keep := func(judged *member) error {
 		m = *judged
 		return nil
 	}
-	if err := v.judge(view, new(past.Index), []uint64{pupil}, keep); err != nil {
+	if err := v.visitAll(view, people, keep); err != nil {
 		return out, err
 	}
 	if m.Role != attendance.Student || m.Erased {
