@@ -69,8 +69,9 @@ type Semester struct {
 	Totals      []Total
 	IsUncounted bool // no day of the semester counts
 	IsCurrent   bool
-	IsExtract   bool   // the user may see only some of the days
-	Sheet       string // URL of the sheet to print; "" on the pupil's own page, and for staff
+	IsExtract   bool      // the user may see only some of the days
+	Sheet       string    // URL of the sheet to print; "" on the pupil's own page, and for staff
+	Chart       WeekChart // it has no weeks where Sheet is ""
 }
 
 // FixForm is the form that corrects one session.

@@ -41,9 +41,9 @@ type Week struct {
 	Monday time.Time
 	// Attended is the attendance rate in percent. It is "" for a week without school.
 	Attended string
-	// PerMille is the same rate in thousandths.
-	PerMille int
-	Totals   []Miss
+	// PerMille is the same rate in thousandths, and LatePerMille is the part of it that was late.
+	PerMille, LatePerMille int
+	Totals                 []Miss
 	// HasUnknown is set if some attendance codes are unknown. If all are, Attended is "".
 	HasUnknown bool
 }
@@ -54,6 +54,8 @@ func (w Week) IsEmpty() bool { return w.Attended == "" && !w.HasUnknown }
 // WeekChart shows the attendance of each week, on an axis from 0 to 100 %.
 type WeekChart struct {
 	Weeks []Week
+	// ShowsLate highlights the late days within each bar, instead of the latest bar.
+	ShowsLate bool
 }
 
 // Latest returns the last week with a known share; zero for none.
@@ -70,6 +72,7 @@ func (c WeekChart) Latest() (latest Week) {
 type Bar struct {
 	Week
 	Left, Middle, Width, Top, Height string
+	LateHeight                       string // "" unless the bar shows late days
 
 	// HasValue and HasDate report whether there is room to label the bar with its rate, and with its date.
 	HasValue, HasDate bool
@@ -96,9 +99,12 @@ func (c WeekChart) Bars() []Bar {
 		middle, height := place*(float64(i)+0.5), float64(w.PerMille)/10
 		bars[i] = Bar{
 			Week: w, Left: percent(middle - 0.3*place), Middle: percent(middle), Width: percent(0.6 * place),
-			Top: percent(100 - height), Height: percent(height), IsLatest: w.Monday.Equal(latest),
+			Top: percent(100 - height), Height: percent(height), IsLatest: !c.ShowsLate && w.Monday.Equal(latest),
 			HasValue: len(c.Weeks) <= labelledBars,
 			HasDate:  (len(c.Weeks)-1-i)%step == 0,
+		}
+		if c.ShowsLate && w.LatePerMille > 0 {
+			bars[i].LateHeight = percent(float64(w.LatePerMille) / 10)
 		}
 	}
 	return bars

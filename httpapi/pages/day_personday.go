@@ -45,6 +45,7 @@ type personDay struct {
 	class string
 	marks []attendance.Mark     // one for each session
 	facts attendance.JudgeInput // the schedules, notes and check-ins from which the marks are computed
+	lang  ui.Lang               // of the page
 }
 
 func pathDay(r *request) (user uint64, day attendance.Day, err error) {
@@ -75,7 +76,8 @@ func readDayOf(r *request, tx *access.Scope, user uint64, day attendance.Day) (p
 		return p, err
 	}
 	class, err := classOn(tx, person.Facts, day)
-	return personDay{person.User, day, class, person.AsShown(tx.ReadTx).Verdict(day).Marks, person.Facts}, err
+	marks := person.AsShown(tx.ReadTx).Verdict(day).Marks
+	return personDay{person.User, day, class, marks, person.Facts, langOf(r.Request)}, err
 }
 
 // openDayOf returns the path of a person's day, or "" if the caller may not open that day. For example, the front desk
@@ -212,15 +214,18 @@ func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err er
 }
 
 // readSemester reads the totals of the day's semester, unless the caller sees only that day.
-func (p personDay) readSemester(tx *access.Scope, d *ui.PersonDay) (err error) {
+func (p personDay) readSemester(tx *access.Scope, d *ui.PersonDay) error {
 	if d.Month == nil {
 		return nil
 	}
-	if d.Semester, err = readSemesterTotals(tx, p.user.ID, p.day); err != nil {
+	sum, err := recap.ReadPersonTotals(tx, p.user.ID, p.day)
+	if err != nil {
 		return err
 	}
+	d.Semester = uiSemester(sum, p.day, tx.Today())
 	if p.user.Role == attendance.Student {
 		d.Semester.Sheet = address(pathOf(pupilSheetPath, p.user.ID), "date", p.day.String())
+		d.Semester.Chart = uiPupilChart(sum, p.lang)
 	}
 	return nil
 }
@@ -231,12 +236,16 @@ func readSemesterTotals(tx *access.Scope, user uint64, day attendance.Day) (ui.S
 	if err != nil {
 		return ui.Semester{}, err
 	}
+	return uiSemester(sum, day, tx.Today()), nil
+}
 
+// uiSemester returns totals of the semester of day as a page shows them.
+func uiSemester(sum recap.PersonTotals, day, today attendance.Day) ui.Semester {
 	days, coverage := recap.Semester(day), uiCoverage(sum.Coverage)
 	semester := ui.Semester{
 		Dates:       ui.Dates{First: days.Since.Time(), Last: (days.Until - 1).Time()},
 		IsUncounted: coverage.NotYet && coverage.From.IsZero(),
-		IsCurrent:   days == recap.Semester(tx.Today()), IsExtract: sum.IsExtract,
+		IsCurrent:   days == recap.Semester(today), IsExtract: sum.IsExtract,
 	}
 	for _, code := range []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent, attendance.Late} {
 		if n := sum.Totals[code]; n > 0 {
@@ -246,5 +255,5 @@ func readSemesterTotals(tx *access.Scope, user uint64, day attendance.Day) (ui.S
 	if n := sum.Totals[attendance.Unknown]; n > 0 {
 		semester.Totals = append(semester.Totals, ui.Total{Code: ui.Unknown, Halves: int(n)})
 	}
-	return semester, nil
+	return semester
 }

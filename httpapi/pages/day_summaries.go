@@ -89,6 +89,23 @@ func attended(t attendance.Totals, lang ui.Lang) string {
 	return lang.Decimal(input.Decimal(int64(recap.AttendedShare(t, 1000)), 1))
 }
 
+// uiPupilChart returns the chart of a pupil's weeks in a semester. It has no weeks if no day counts.
+func uiPupilChart(sum recap.PersonTotals, lang ui.Lang) ui.WeekChart {
+	if len(sum.Days) == 0 {
+		return ui.WeekChart{}
+	}
+	w := risk.WeeksOf(recap.Semester(sum.Last).Since, sum.Days)
+	return ui.WeekChart{Weeks: uiWeeks(&w.Survey, w.Total, firstWithSchool(w.Total), lang), ShowsLate: true}
+}
+
+// firstWithSchool returns the index of the first week with a school day, or the number of weeks.
+func firstWithSchool(weeks []risk.Week) (i int) {
+	for i < len(weeks) && weeks[i] == (risk.Week{}) {
+		i++
+	}
+	return i
+}
+
 // uiWeeks returns the weeks from an index on.
 func uiWeeks(v *risk.Survey, weeks []risk.Week, first int, lang ui.Lang) []ui.Week {
 	all := make([]ui.Week, len(weeks)-first)
@@ -97,6 +114,9 @@ func uiWeeks(v *risk.Survey, weeks []risk.Week, first int, lang ui.Lang) []ui.We
 		all[i] = ui.Week{
 			Monday: v.Monday(first + i).Time(), Attended: attended(t, lang), Totals: uiMisses(t, lang),
 			PerMille: recap.AttendedShare(t, 1000),
+		}
+		if t.SchoolDays() > 0 {
+			all[i].LatePerMille = 1000 * int(t[attendance.Late]) / int(t.SchoolDays())
 		}
 		if len(v.NotTaken) > 0 {
 			all[i].Totals = append(all[i].Totals, uiMiss(t, attendance.Unknown, lang))

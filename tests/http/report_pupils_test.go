@@ -175,3 +175,16 @@ func TestWorkbookMarksTheSameNumbersAsTheTableOfPupils(t *testing.T) {
 		}
 	}
 }
+
+func TestPupilsPageChartsTheWeeksWithTheLateDays(t *testing.T) {
+	t.Parallel()
+	s := newSchoolWithLatecomers(t)
+	s.correctInNovember(4, 17, "absent")
+
+	chart := between(t, s.page(teacherID, "/people/4/days/2026-12-01"), `<svg class="trend"`, "</svg>")
+	wantParts(t, chart, "2 Nov 2026: 100; 9 Nov 2026: 100; 16 Nov 2026: 83.3;", `height="33.3%"`, `height="16.6%"`)
+	if n := strings.Count(chart, `class="late"`); n != 2 {
+		t.Errorf("%d bars have late days, want 2", n)
+	}
+	wantAbsent(t, s.page(adminID, "/at-risk?all=true"), `class="trend"`)
+}

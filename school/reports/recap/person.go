@@ -14,8 +14,9 @@ type PersonTotals struct {
 	Coverage  attendance.Coverage // the part of the semester in which the person's attendance counts
 	IsExtract bool                // Totals omits school days that the caller may not see
 
-	Parts []PersonPart   // ascending; their sum is Totals
-	Last  attendance.Day // the last school day that is counted from attendance codes; 0 for none
+	Parts []PersonPart         // ascending; their sum is Totals
+	Last  attendance.Day       // the last school day that is counted from attendance codes; 0 for none
+	Days  []attendance.Letters // the counted attendance codes, from the start of the semester up to Last
 
 	row       Row    // has the user and the gaps
 	lastClass uint64 // the id of the person's class on the day Last; 0 for none
@@ -80,6 +81,10 @@ func ReadPersonTotals(s *access.Scope, user uint64, day attendance.Day) (PersonT
 		if slices.ContainsFunc(codes, IsSchoolDay) {
 			sum.addPart(PersonPart{Days: month, Tally: TallyOf(month.Since, codes, nil)})
 		}
+	}
+
+	if sum.Last != 0 {
+		sum.Days = row.Days[:sum.Last+1-days.Since]
 	}
 
 	// Find the gaps: uncounted days between counted ones, as when a pupil was in no class for two weeks.

@@ -35,6 +35,19 @@ func (r Reader) Weeks(ctx context.Context, q *input.Query) (*Weeks, error) {
 	return w, w.run(ctx, r, q, w.prepare, w.add)
 }
 
+// WeeksOf returns the weeks of one pupil. days contains the attendance codes of consecutive days from since on.
+func WeeksOf(since attendance.Day, days []attendance.Letters) *Weeks {
+	w := new(Weeks)
+	w.Days = attendance.DayRange{Since: since, Until: since + attendance.Day(len(days))}
+	w.Judged = w.Days
+	w.Total = w.newWeeks()
+	var m member
+	m.Since, m.Letters = since, days
+	w.addWeeks(w.Total, &m, w.Days)
+	w.NotTaken.Add(since, days...)
+	return w
+}
+
 func (w *Weeks) prepare(*access.Scope) error {
 	w.Total = w.newWeeks()
 	w.ByClass, w.byID = make([]ClassWeeks, len(w.selected)), make(map[uint64]*ClassWeeks)
