@@ -7,7 +7,7 @@ type PupilTable struct {
 	Inputs
 	Counting Counting
 
-	// Table provides the heading, the footnotes and the number of rows. Columns and Rows are one part of it, with links.
+	// Table provides the heading, the footnotes and the number of rows. Columns and Rows are one part of it.
 	Table   sheet.Table
 	Columns []PupilColumn
 	Rows    []PupilRow

@@ -11,7 +11,7 @@ type ReportProgress struct {
 	IsWeeks bool
 }
 
-// RiskPupil is a pupil at risk on a counsellor's first page, or a row of FindPupil. Its link leads to the pupil's month.
+// RiskPupil is a pupil at risk on a counsellor's first page, or a row of FindPupil. It links to the pupil's month.
 type RiskPupil struct {
 	Link
 	ID    uint64

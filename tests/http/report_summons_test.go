@@ -23,7 +23,8 @@ func TestSummonsPrintsWhatItsFormShows(t *testing.T) {
 	wantParts(t, wordsOf(letter), "Number 421/9", "Friday, 4 December 2026 Time 10:15")
 	wantParts(t, letter, `<article class="paper summons"`, "data-autoprint")
 	wantAbsent(t, letter, `name="letter_number"`)
-	wantParts(t, s.page(adminID, s.addressBehind(adminID, printed, "Change the letter")), `value="421/9"`, `value="10:15"`)
+	form = s.page(adminID, s.addressBehind(adminID, printed, "Change the letter"))
+	wantParts(t, form, `value="421/9"`, `value="10:15"`)
 }
 
 func TestSummonsListsTheLateDaysBesideAnAbsence(t *testing.T) {
@@ -66,7 +67,9 @@ func TestSummonsRefusesWhatItWouldHaveToChange(t *testing.T) {
 	}
 	wantParts(t, string(s.get(adminID, budisSummons+"from=2027-03-01").body), `id="future"`)
 
-	s.wantWords(adminID, budisSummons+"meeting_day=2026-12-01&meeting_time=07:10", "Tuesday, 1 December 2026 Time 07:10")
+	s.wantWords(adminID, budisSummons+"meeting_day=2026-12-01&meeting_time=07:10",
+		"Tuesday, 1 December 2026 Time 07:10")
 	// A link to the whole semester opens the form with the days that the letter has.
-	wantParts(t, s.page(adminID, budisSummons+"from=2026-07-01&to=2026-12-31"), `name="to" type="date" value="2026-12-01"`)
+	wantParts(t, s.page(adminID, budisSummons+"from=2026-07-01&to=2026-12-31"),
+		`name="to" type="date" value="2026-12-01"`)
 }

@@ -19,9 +19,9 @@ const lagPerUser = 50
 // Index caches the past attendance codes of each person who was read. The zero value is ready for use, and its methods
 // may be called concurrently.
 type Index struct {
-	// A read holds the lock in turns that its first user selects. Concurrent reads of the same people thus compute their
-	// past days only once, while reads of other people run in parallel. The length is a prime, so that classes of equal
-	// size use all locks.
+	// A read holds the lock in turns that its first user selects. Concurrent reads of the same people thus compute
+	// their past days only once, while reads of other people run in parallel. The length is a prime, so that classes of
+	// equal size use all locks.
 	turns [61]sync.Mutex
 
 	mu       sync.Mutex // guards the following fields

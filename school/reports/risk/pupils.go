@@ -142,7 +142,8 @@ func (l *List) pupilOf(m *member, days attendance.DayRange, rank int) *Pupil {
 	p := &Pupil{
 		ID: m.ID, Name: m.Name, NIS: m.NIS, NISN: m.NISN, Class: l.selected[rank], classRank: rank,
 		LastDay: days.Until - 1, Left: !m.Active || days.Until < l.Judged.Until,
-		Earlier: m.earlier, omitsEarlier: m.omitsEarlier, coverage: m.coverage, gaps: m.calendar.Gaps(days, 0, m.earlier),
+		Earlier: m.earlier, omitsEarlier: m.omitsEarlier, coverage: m.coverage,
+		gaps: m.calendar.Gaps(days, 0, m.earlier),
 	}
 	p.Figures = l.rule.figuresOf(m.tally(days), m.letters(days))
 	p.Reasons, p.severity = l.Limits.reasons(p.Figures)

@@ -344,7 +344,8 @@ func TestReportsBeginWithTheFirstCountedDay(t *testing.T) {
 	letter, err := schooltest.Read(s.School, s.admin, func(scope *access.Scope) (Summons, error) {
 		return ReadSummons(scope, s.id["Ani"], s.query(""))
 	})
-	if err != nil || letter.Judged.Since != first+2 || len(letter.Causes) == 0 || letter.Causes[0].Dates[0].Day != first+3 {
+	if err != nil || letter.Judged.Since != first+2 || len(letter.Causes) == 0 ||
+		letter.Causes[0].Dates[0].Day != first+3 {
 		t.Errorf("the summons is about %v with the dates %v: %v", letter.Judged, letter.Causes, err)
 	}
 }

@@ -29,7 +29,7 @@ import (
 // checked in.
 const lettersPerRead = 36_000
 
-// parallelReads is the number of batches that a report computes at the same time. It equals the cores of a small server.
+// parallelReads is the number of batches that a report computes at once. A small server has that many cores.
 const parallelReads = 2
 
 // Reader reads the reports for one request.
