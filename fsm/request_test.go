@@ -52,7 +52,9 @@ func TestDecisionAboutSomeDaysLeavesTheOthersOpenWithTheLetter(t *testing.T) {
 }
 
 // approvedFor stores an approved request of the guardian who sends from, for some days from today.
-func (c *client) approvedFor(from attendance.Command, first, last attendance.Day) (attendance.Outcome, attendance.Note) {
+func (c *client) approvedFor(
+	from attendance.Command, first, last attendance.Day,
+) (attendance.Outcome, attendance.Note) {
 	put, _ := from.Body.(attendance.PutFact)
 	n, _ := put.Content.(attendance.Note)
 	n.Dates, n.State = attendance.Dates{First: c.today() + first, Last: c.today() + last}, attendance.Approved
