@@ -231,7 +231,7 @@ func TestRequestOfAnEarlierDayIsListedWhileItWaits(t *testing.T) {
 		UserID: ani, Dates: attendance.Dates{First: s.Today(), Last: s.Today()},
 		Code: attendance.Sick, ByGuardian: true,
 	}
-	for _, note.State = range []attendance.NoteState{attendance.Requested, attendance.Approved, attendance.Refused} {
+	for _, note.State = range []attendance.NoteState{attendance.Approved, attendance.Refused, attendance.Requested} {
 		s.Put(note)
 	}
 
