@@ -21,8 +21,7 @@ const (
 var actingTeacherAdds = []string{
 	"GET /api/v1/at-risk", "GET /api/v1/corrections", "GET /api/v1/earlier-totals", "GET /api/v1/earlier-totals/{id}",
 	"GET /api/v1/guardians", "GET /api/v1/guardians/{id}", "GET /api/v1/notes", "GET /api/v1/recap",
-	"GET /api/v1/roll-calls", "GET /api/v1/weeks", "GET /at-risk", "GET /at-risk/excel",
-	"GET /groups/{id}/guardians",
+	"GET /api/v1/roll-calls", "GET /api/v1/weeks", "GET /at-risk", "GET /groups/{id}/guardians",
 	"GET /people/{id}/guardians", "GET /people/{id}/semester", "GET /people/{id}/semester/excel",
 	"GET /people/{id}/summons", "GET /recap", "GET /recap/notes", "GET /records", "GET /records/rows", "GET /weeks",
 }
