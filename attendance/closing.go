@@ -51,8 +51,8 @@ const (
 )
 
 // Closing is an immutable revision of a group's finalized monthly report. The school closes a month in order to print
-// and sign that report, and closing the month again adds a revision. A closing contains no names of people, so erasing
-// a user leaves it unchanged.
+// and sign that report, and closing the month again adds a revision. A stored closing contains no names of people, so
+// erasing a user leaves it unchanged; see [Imprint].
 //
 // The last revision determines whether an absence in its month is Absent or Unknown, so that a later rule change cannot
 // alter a signed report.
@@ -72,6 +72,13 @@ type Closing struct {
 	// began to record attendance on the 15th. Otherwise it is 0. It is always 0 in a revision of 0.6.0 or earlier,
 	// which thus prints as it did when it was signed.
 	FirstCounted Day
+
+	// Imprint is nil in a revision of 0.8.0 or earlier, and in a revision that was stored during the upgrade from that
+	// release. Such a revision prints the present letterhead, signers and names of people.
+	Imprint *Imprint
+	// Cause is the seq of the event that stored the note or correction behind the revision, or 0. That event contains
+	// the typed reason, which is personal data. A Cause requires an Imprint.
+	Cause uint64
 }
 
 var closingDescriptor = descriptor{
@@ -143,6 +150,13 @@ func (x Closing) check() error {
 		return fmt.Errorf("edition %d of a closing is below %d", x.Edition, firstEdition)
 	case x.hasLayout4() && (x.FirstCounted <= days.Since || x.FirstCounted > days.Until):
 		return fmt.Errorf("first counted day %v of a closing is not within its month", x.FirstCounted)
+	case x.Cause != 0 && x.Imprint == nil:
+		return errors.New("the cause of a closing needs an imprint")
+	}
+	if x.Imprint != nil {
+		if err := x.Imprint.check(); err != nil {
+			return err
+		}
 	}
 	// The lines must be ascending by user, and have valid codes for each day of the month.
 	var last uint64
@@ -187,6 +201,23 @@ func (x Closing) hasLayout4() bool { return x.FirstCounted != 0 }
 
 func (x Closing) canonLayout4(c codec) Content {
 	c.fields((*int32)(&x.FirstCounted))
+	return x
+}
+
+func (x Closing) hasLayout5() bool { return x.Imprint != nil }
+
+func (x Closing) canonLayout5(c codec) Content {
+	if c.r != nil {
+		x.Imprint = new(Imprint)
+	}
+	x.Imprint.canon(c)
+	c.fields(&x.Cause)
+	return x
+}
+
+// chosen returns the closing without the fields that an upgrading cluster drops.
+func (x Closing) chosen() Content {
+	x.Imprint, x.Cause = nil, 0
 	return x
 }
 

@@ -56,6 +56,11 @@ func TestLargeClosingFitsInAnEntry(t *testing.T) {
 		ok     bool
 	}{{100, true}, {101, true}, {MaxLines, true}, {MaxLines + 1, false}} {
 		x := Closing{GroupID: 1, Month: 20_788, Revision: 1, Name: name, Reason: name, Edition: 17, HasMinutes: true}
+		lines, signers := []string{name, name}, slices.Repeat([]uint64{1 << 32}, MaxSigners)
+		x.Cause, x.Imprint = 1<<40, &Imprint{
+			School: name, Above: lines, Address: lines, Place: name, Principals: signers[:1], Teachers: signers,
+			Principal: name, NIP: name,
+		}
 		for user := range tt.people {
 			x.Lines = append(x.Lines, Line{1<<32 + user, days, WorkMinutes{month, month, month}})
 		}
@@ -142,5 +147,20 @@ func TestFingerprintCoversOnlyTheResults(t *testing.T) {
 		if closing(change) == want {
 			t.Errorf("change %d keeps the fingerprint", i)
 		}
+	}
+}
+
+func TestUpgradingClusterClosesWithoutTheImprint(t *testing.T) {
+	plain := Closing{GroupID: 1, Month: 20_788, Revision: 1, Name: "7B", Edition: Edition}
+	x := plain
+	x.Imprint, x.Cause = &Imprint{School: "SMP 1", Teachers: []uint64{2}}, 9
+	c := SystemCommand("n1", "key", PutFact{Content: x})
+
+	reduced, ok := c.Fit(MinLevel)
+	if !ok || c.Level() != Level || !reflect.DeepEqual(reduced.Body, PutFact{Content: plain}) {
+		t.Errorf("the previous level gets %+v, %t", reduced.Body, ok)
+	}
+	if reduced.BodyHash() != c.BodyHash() || x.Fingerprint() != plain.Fingerprint() {
+		t.Error("the imprint changes the hash of the body, or the fingerprint")
 	}
 }

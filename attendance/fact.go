@@ -305,6 +305,14 @@ func DecodeFact(b []byte) (Fact, error) {
 	return decode(b, func(f *Fact, c codec) { *f, _ = f.canon(c).(Fact) })
 }
 
+// SeqOfFact returns the Seq of an encoded fact, without decoding its content.
+func SeqOfFact(b []byte) uint64 {
+	r := Reader{b: b}
+	r.Uint() // version
+	r.Uint() // id
+	return r.Uint()
+}
+
 // PutFact is the command that creates (ID 0) or replaces a fact. A schedule keeps its other versions. An update is
 // refused unless Seq matches the stored fact, because the sender prepared and authorized the change against that
 // version.
@@ -326,10 +334,23 @@ func (b PutFact) IsNew() bool {
 		return c.hasLayout4()
 	case Duty:
 		return c.Post == VicePrincipalDuty
+	case Closing:
+		return c.hasLayout5()
 	case Outage:
 		return true
 	}
 	return false
+}
+
+// Reduced implements [ReducibleBody].
+func (b PutFact) Reduced() Body {
+	switch c := b.Content.(type) {
+	case Lesson: // The request then stays until the homeroom teacher decides it.
+		b.Content = c.withoutRetractions()
+	case Closing: // The revision then prints the present names.
+		b.Content = c.chosen()
+	}
+	return b
 }
 
 // IsNew implements [NewBody].

@@ -11,8 +11,8 @@ type NewBody interface {
 	IsNew() bool
 }
 
-// ReducibleBody is a [NewBody] that must never wait for an upgrade: a check-in, a sign-in, or a roll call, also
-// in a lesson. Its new fields are optional.
+// ReducibleBody is a [NewBody] that must never wait for an upgrade: a check-in, a sign-in, a closing, or a roll
+// call, also in a lesson. Its new fields are optional.
 type ReducibleBody interface {
 	NewBody
 	// Reduced returns the body without its optional new fields. It must have the same [Command.BodyHash], because a

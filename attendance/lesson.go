@@ -360,14 +360,6 @@ func (l Lesson) isNew() bool {
 	return slices.ContainsFunc(l.Reports, LeaveReport.IsRetraction) || l.isLarge()
 }
 
-// Reduced implements [ReducibleBody]. The request then stays until the homeroom teacher decides it.
-func (b PutFact) Reduced() Body {
-	if l, ok := b.Content.(Lesson); ok {
-		b.Content = l.withoutRetractions()
-	}
-	return b
-}
-
 // DecodeSlot reads only the slot from an encoded lesson fact. It does not allocate, so scanning a year of lessons is
 // cheap.
 func DecodeSlot(b []byte) (Slot, error) {

@@ -94,7 +94,7 @@ func maxBytesOf(b Body) int {
 		if x.isLarge() {
 			return maxClosingCommand
 		}
-		if x.hasLayout3() || x.hasLayout4() {
+		if x.hasLayout3() || x.hasLayout4() || x.hasLayout5() {
 			return maxFactCommand
 		}
 	case Lesson:

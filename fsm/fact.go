@@ -83,7 +83,34 @@ func (a *applier) putClosing(x attendance.Closing) (attendance.Outcome, error) {
 		return a.refuse(attendance.FactChanged, 0)
 	}
 	x.At = a.Meta().Clock
+	if x.Imprint != nil {
+		imprint, reason, err := a.storedImprint(*x.Imprint)
+		if err != nil || reason != attendance.NoReason {
+			return a.refuseOrFail(reason, 0, err)
+		}
+		x.Imprint = &imprint
+	}
 	return a.saveFact(attendance.FactCreated, attendance.Fact{Content: x})
+}
+
+// storedImprint returns an imprint without its typed principal, whom it stores where an erasure can delete her.
+func (a *applier) storedImprint(m attendance.Imprint) (attendance.Imprint, attendance.Reason, error) {
+	isUnknown := func(user uint64) bool { return user == 0 || user >= a.Meta().NextUser }
+	if slices.ContainsFunc(slices.Concat(m.Principals, m.Teachers), isUnknown) {
+		return m, attendance.UnknownUser, nil
+	}
+
+	named, _, err := found(a.User(m.TypedFor()))
+	if err != nil {
+		return m, attendance.NoReason, err
+	}
+	if m.Principal != "" && !named.Erased {
+		if err := a.PutTypedPrincipal(m); err != nil {
+			return m, attendance.NoReason, err
+		}
+	}
+	m.Principal, m.NIP = "", ""
+	return m, attendance.NoReason, nil
 }
 
 // deleteFact deletes a fact. A schedule has versions, each with the hours from a certain day on. If b.Since is set,

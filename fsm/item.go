@@ -36,6 +36,11 @@ func (a *applier) putItem(b attendance.PutItem) (attendance.Outcome, error) {
 			return attendance.Outcome{}, err
 		}
 	}
+	if b.Name == attendance.LogoItem && a.level >= attendance.ImprintLevel {
+		if err := a.KeepLogo(old); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
 	// While NoStaffItem exists, the school takes no attendance of its staff. Record when that begins or ends.
 	if exists := len(b.Value) > 0; b.Name == attendance.NoStaffItem && exists != (old.Version != 0) {
 		if err := a.pauseStaff(exists); err != nil {

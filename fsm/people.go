@@ -125,6 +125,11 @@ func (a *applier) saveUser(u, old attendance.User) error {
 	if err := a.touch(u.ID); err != nil {
 		return err
 	}
+	if a.level >= attendance.ImprintLevel && old.ID != 0 && !u.Erased && u.Label() != old.Label() {
+		if err := a.KeepLabel(old); err != nil {
+			return err
+		}
+	}
 	if endsAPITokens(old, u) {
 		if err := a.revokeAPITokens(u.ID); err != nil {
 			return err

@@ -64,8 +64,9 @@ func (a *applier) pruneDaily() error {
 	if a.Meta() != before {
 		return nil // There may be more events to delete.
 	}
-	// Then come old coordinates, entered data such as leave notes (facts), the guardians of former pupils, the
-	// check-ins that attendance machines have uploaded (lines), and the history of memberships.
+	// Then come old coordinates, entered data such as leave notes (facts), the names that closed months have
+	// printed, the guardians of former pupils, the check-ins that attendance machines have uploaded (lines), and the
+	// history of memberships.
 	switch due, err := a.LocationsDue(a.today()); {
 	case err != nil:
 		return err
@@ -73,6 +74,9 @@ func (a *applier) pruneDaily() error {
 		return a.eraseLocations()
 	}
 	if n, err := a.DropFacts(dropPerStep); err != nil || n > 0 {
+		return err
+	}
+	if n, err := a.DropPrinted(dropPerStep); err != nil || n > 0 {
 		return err
 	}
 	if n, err := a.DropGuardians(dropPerStep); err != nil || n > 0 {

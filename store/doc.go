@@ -51,6 +51,7 @@
 //	act_commands    seq of a command's last event → its named act, its first event, its rows in act_rows
 //	act_rows        act, user, seq → (empty): the changes of a named act, by person
 //	replaced        user, seq → the fact that the event replaced, or the person before and after its command
+//	printed         user, type, seq → a former name or logo that a closed month prints
 //	undone          seq → its act, and the event that undid it
 //	turned_away     user, day, seq → (empty): check-ins that did not count because the account was inactive
 //	lockouts        user, seq → the time for which the account was inactive on the days that this event gave back;

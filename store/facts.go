@@ -223,6 +223,19 @@ func (r *ReadTx) RollCall(group uint64, day attendance.Day, session uint8) (atte
 
 // Closings returns all revisions of a group's closed months that overlap p, sorted by month and revision.
 func (r *ReadTx) Closings(group uint64, p attendance.DayRange) (all []attendance.Closing, err error) {
+	facts, err := r.ClosingFacts(group, p)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range facts {
+		x, _ := f.Content.(attendance.Closing)
+		all = append(all, x)
+	}
+	return all, nil
+}
+
+// ClosingFacts is like [ReadTx.Closings], but returns each revision as a fact, with the seq of its event.
+func (r *ReadTx) ClosingFacts(group uint64, p attendance.DayRange) (all []attendance.Fact, err error) {
 	for k, v := range r.rows(bucketFacts, keyFact(closingBit|group, p.Since+1, nil), idLen) {
 		if lastDay := dayOf(k[idLen:]) - 1; lastDay.Month().Since >= p.Until {
 			break
@@ -231,8 +244,7 @@ func (r *ReadTx) Closings(group uint64, p attendance.DayRange) (all []attendance
 		if err != nil {
 			return nil, err
 		}
-		x, _ := f.Content.(attendance.Closing)
-		all = append(all, x)
+		all = append(all, f)
 	}
 	return all, nil
 }

@@ -80,8 +80,8 @@ func (r *ReadTx) LastExpired(today attendance.Day) (seq uint64, err error) {
 }
 
 // EraseUser deletes a user's password, login sessions, phones, guardians, notices, guardian link and earlier totals,
-// the free text in the user's facts, the photos of the user's notes, and the values that are kept for an undo. It also
-// hides the user's personal data in all events, until EraseEvents deletes it.
+// the free text in the user's facts, the photos of the user's notes, and the values that are kept for an undo or
+// for closed months. It also hides the user's personal data in all events, until EraseEvents deletes it.
 func (t *Tx) EraseUser(id uint64) error {
 	sessions, err := t.SignIns(id)
 	if err != nil {
@@ -97,7 +97,7 @@ func (t *Tx) EraseUser(id uint64) error {
 	return errors.Join(
 		t.tx.Bucket(bucketPasswords).Delete(keySeq(id)), t.SetTemporaryPassword(id, false), t.eraseFacts(id),
 		t.PutPhones(id, attendance.Phones{}), t.deleteGuardians(id), t.deleteNotices(id), t.deleteLink(id),
-		t.deleteEarlierTotals(id), t.erasePhotos(id), t.eraseReplaced(id), t.PutRetention(r),
+		t.deleteEarlierTotals(id), t.erasePhotos(id), t.eraseReplaced(id), t.erasePrinted(id), t.PutRetention(r),
 	)
 }
 

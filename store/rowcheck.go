@@ -190,6 +190,7 @@ var rowChecks = []struct {
 	{bucketTurnedAway, func(r *ReadTx, k, _ []byte) bool { return r.value(bucketEvents, k[idLen+dayLen:]) != nil }},
 	{bucketLockouts, decodes(decodeLockout)},
 	{bucketReplaced, isSoundReplaced},
+	{bucketPrinted, isSoundPrinted},
 	{bucketUndone, decodes(decodeUndoMark)},
 	{bucketPhotos, isSoundPhotoPart},
 	{bucketPhotoNotes, isSoundPhoto},

@@ -78,6 +78,7 @@ var (
 	bucketFormerMembers = []byte("former_members")
 	bucketOtherKinds    = []byte("other_kinds")
 	bucketItems         = []byte("items")
+	bucketPrinted       = []byte("printed")
 
 	bucketShifts    = []byte("shifts")
 	bucketWithdrawn = []byte("withdrawn")
@@ -115,7 +116,7 @@ var (
 		bucketShifts, bucketWithdrawn, bucketStretches, bucketDatings, bucketSaves,
 		bucketPhotos, bucketPhotoNotes, bucketPhotoDays, bucketEquipped,
 		bucketActs, bucketActNames, bucketActCommands, bucketActRows, bucketReplaced, bucketUndone, bucketEnded,
-		bucketTurnedAway, bucketLockouts,
+		bucketTurnedAway, bucketLockouts, bucketPrinted,
 	}
 )
 

@@ -31,3 +31,22 @@ func (w *writer) largeClosing() {
 	w.mustDo(admin, "large-closing", attendance.PutFact{Content: x})
 	w.mustReject(admin, "", attendance.PutFact{Content: x}, attendance.FactChanged)
 }
+
+// imprints covers a revision with a letterhead and signers, and the name and the logo that are kept for it.
+func (w *writer) imprints() {
+	group := w.mustDo(admin, "", attendance.PutGroup{Name: "7B", Kind: attendance.Class}).ID
+	teacher := put("Dewi", "dewi.lestari@sekolah.example", attendance.Teacher, true)
+	teacher.UserID = w.mustDo(admin, "", teacher).ID
+	imprint := attendance.Imprint{
+		School: "SMP 1", Above: []string{"Yayasan"}, Address: []string{"Jalan Melati 1"}, Place: "Bogor",
+		Teachers: []uint64{teacher.UserID}, AreActing: true, Principal: "Dra. Sari", NIP: "19700101",
+	}
+	w.mustDo(admin, "", attendance.PutFact{Content: attendance.Closing{
+		GroupID: group, Month: attendance.UTCDay(w.now).Month().Since, Revision: 1, Name: "7B",
+		Edition: attendance.RollHoursEdition, Imprint: &imprint, Cause: 1,
+	}})
+
+	teacher.Name = "Dewi Lestari"
+	w.mustDo(admin, "", teacher)
+	w.mustDo(admin, "", attendance.PutItem{Name: attendance.LogoItem, Value: []byte("picture")})
+}

@@ -155,7 +155,7 @@ func scenario(t *testing.T, m *fsm.Machine) []fsm.Entry {
 		w.delayedForms, w.earlierTotals, w.secondClass, w.largeClosing, w.bothLists, w.unmentioned, w.oldClock,
 		w.actingTeacher, w.apiTokens, w.senders, w.items, w.lists, w.directions, w.hours, w.printedCards, w.leave,
 		w.guardians, w.links, w.notices, w.photos, w.outages, w.copies, w.exits, w.lastDays, w.removals,
-		w.undos, w.vicePrincipal,
+		w.imprints, w.undos, w.vicePrincipal,
 	} {
 		part()
 	}

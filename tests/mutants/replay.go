@@ -102,6 +102,8 @@ var replayMutants = []mutant{
 	fold("slip-upgrade", "fsm/link.go", "|| level < attendance.SlipLevel"),
 	fold("slip-before-upgrade", "store/links.go", "r.meta.Level < attendance.SlipLevel"),
 	fold("keep-years", "store/hold.go", "r.meta.Level >= attendance.KeepYearsLevel"),
+	fold("former-label", "fsm/people.go", "a.level >= attendance.ImprintLevel"),
+	fold("former-logo", "fsm/item.go", "a.level >= attendance.ImprintLevel"),
 	fold("sign-out-summary", "fsm/session.go", "a.level < attendance.SignOutLevel"),
 	fold("sign-out-summary-id", "fsm/session.go", "a.level >= attendance.SignOutLevel"),
 	fold("replaced-fact", "fsm/fact.go", "a.level >= attendance.UndoLevel"),
