@@ -1,5 +1,23 @@
 package ui
 
+import (
+	"time"
+
+	"github.com/hadir-school/hadir/school/reports/sheet"
+)
+
+// LogoPrefix begins the asset name of the school's logo. The logo is served as an asset, because a kiosk caches assets
+// for use without a connection.
+const LogoPrefix = "logo."
+
+// LogoURL returns the URL of the logo with a tag, or "" for no tag.
+func LogoURL(tag string) string {
+	if tag == "" {
+		return ""
+	}
+	return "/assets/" + LogoPrefix + tag
+}
+
 // Letterhead is the school's logo with the lines around its name.
 type Letterhead struct {
 	Logo string // URL; "" for none
@@ -14,6 +32,23 @@ type Letterhead struct {
 
 // IsSet reports whether printed pages begin with more than the name of the school.
 func (l Letterhead) IsSet() bool { return l.Logo != "" || len(l.Above)+len(l.Address) > 0 }
+
+// Stationery contains what is printed around a table.
+type Stationery struct {
+	School     string
+	Letterhead Letterhead
+	Date       time.Time // the day next to a signature
+}
+
+// StationeryOf returns the stationery that a table has kept, or else the present one, dated today.
+func (f Frame) StationeryOf(t sheet.Table, today time.Time) Stationery {
+	l := t.Letterhead
+	if l == nil {
+		return Stationery{f.School, f.Letterhead, today}
+	}
+	kept := Letterhead{Logo: LogoURL(l.Logo), Above: l.Above, Address: l.Address, Place: l.Place}
+	return Stationery{t.School, kept, l.Date}
+}
 
 // LetterheadPage is the page that changes the letterhead. It shows the letterhead in its [Frame].
 type LetterheadPage struct {

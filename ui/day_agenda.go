@@ -25,6 +25,7 @@ type Agenda struct {
 
 	// MonthHints reminds a homeroom teacher to check last month's attendance while it can still be corrected.
 	MonthHints []MonthHint
+	ToSign     []DraftMonth // the months with new revisions that the user signs
 
 	// Reviews is the number of check-ins that wait for a decision. Doubts is the number of people whose check-in
 	// suggests cheating.

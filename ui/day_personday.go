@@ -27,7 +27,8 @@ type PersonDay struct {
 	// Skipped lists the lessons that the pupil has skipped in the semester, the latest first.
 	Skipped []PupilLesson
 
-	DaysBack int // how many days back teachers can edit, if this day is too old for that; otherwise 0
+	DaysBack int  // how many days back teachers can edit, if this day is too old for that; otherwise 0
+	IsLocked bool // the day is in a closed month, and the user is no administrator
 
 	// Sheet is the dialog that enters leave. It is nil while the dialog is closed.
 	Sheet *LeaveSheet

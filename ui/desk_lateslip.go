@@ -8,6 +8,7 @@ import (
 // LateSlip is the printed slip that admits a late pupil to the class, with the form for the reason.
 type LateSlip struct {
 	Inputs
+	IsLocked bool // the day is in a closed month, and the user is no administrator
 	Subject
 	// Member is the pupil's attendance. It has no code if the pupil was not late.
 	Member

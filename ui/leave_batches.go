@@ -66,6 +66,7 @@ type BatchBox struct {
 // Batch is the page of one batch. Each of its people has their own entry of leave, which is called a note.
 type Batch struct {
 	Inputs
+	IsLocked bool // the leave begins in a closed month, and the user is no administrator
 	// Note describes the leave. Its Seq belongs to the batch, and not to one person's note.
 	Note      Note
 	People    []BatchPerson

@@ -89,7 +89,6 @@ type PaperLang struct{ Lang }
 // paperKeys maps the key of a text in files to its replacement on pages.
 var paperKeys = map[string]string{
 	"code.absent":               "paper.absent",
-	"sheet.revision":            "paper.revision",
 	"sheet.staff.column.letter": "day.letter",
 }
 

@@ -14,13 +14,15 @@ type MonthCard struct {
 	Closed, Groups int
 }
 
-// ChangedMonths is the list on a home page of the closed months that differ from their last revisions.
+// ChangedMonths is the list on a home page of the closed months that differ from their last revisions, and of
+// those whose new revisions need signatures.
 type ChangedMonths struct {
 	Months    []DraftMonth
+	ToSign    []DraftMonth
 	Unchecked int // the number of closed sheets that may also differ
 }
 
-// DraftMonth is a closed month with the groups whose sheets are drafts again.
+// DraftMonth is a closed month with the groups whose sheets are drafts again, or have new revisions.
 type DraftMonth struct {
 	Month  time.Time
 	Groups []string
@@ -67,15 +69,19 @@ type MonthEnd struct {
 	// Questions asks whether there was school on the days on which no class has taken attendance.
 	Questions []SchoolQuestion
 	// Rolls lists the groups with roll calls that are not taken. Gaps lists the members of staff with unexplained days.
-	Rolls, Gaps  []OpenThing
-	Requests     []LeaveRequest
-	MoreRequests ByClass
-	// Reviews is the number of check-ins that wait for a decision.
-	Reviews int
+	// Disputes lists the groups in whose roll calls two teachers contradict each other.
+	Rolls, Gaps, Disputes []OpenThing
+	Hours                 []OpenHours
+	Requests              []LeaveRequest
+	MoreRequests          ByClass
+	// Reviews is the number of check-ins that wait for a decision, and Lines of those from attendance machines.
+	Reviews, Lines int
 
 	// Closed and Waiting count the groups whose month is closed, and those whose month can still be closed.
 	Closed, Waiting int
-	Changed         []Link // closed groups that differ from their revisions
+	Changed         []Link       // closed groups that differ from their revisions
+	ToSign          []DraftMonth // the month, if new revisions need signatures
+	Renewal         Renewal
 	// MaxPeople is the size of the largest group that can be closed. It is 0 unless a group is larger, and so stays
 	// open.
 	MaxPeople int
@@ -101,6 +107,12 @@ func (m MonthEnd) Prints() bool { return m.School.Classes+m.Departments > 0 }
 type OpenThing struct {
 	Link
 	Dates string
+}
+
+// OpenHours is a member of staff whose working time is incomplete. It has a link only if the user can correct it.
+type OpenHours struct {
+	Link
+	NoCheckOut, Doubtful string // dates; "" for none
 }
 
 // MonthPapers contains one part of a month's sheets, for printing.

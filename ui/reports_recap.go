@@ -2,6 +2,7 @@ package ui
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/hadir-school/hadir/school/reports/sheet"
@@ -49,6 +50,8 @@ type Recap struct {
 	Digest    *Digest
 	Present   string // URL of the up-to-date sheet, while a revision is shown
 	Revisions []Revision
+	Renewal   Renewal
+	IsLocked  bool // the month is closed, and the user is no administrator
 	// Earlier and Close are set only if the page shows a single sheet.
 	Earlier EarlierNotice
 	Close   Close
@@ -126,9 +129,27 @@ type Revision struct {
 	Number                    uint32
 	Href, Fingerprint, Reason string
 	At                        time.Time
-	// Current reports whether the page shows this revision.
-	Current bool
+	Author                    string   // "" if unknown
+	Changes                   []string // the differences from the previous revision
+	// Current reports whether the page shows this revision, and IsSuperseded whether a later revision exists.
+	Current, IsSuperseded bool
 }
+
+// RenewalID is the value of the field form in a [Renewal].
+const RenewalID = "renewal"
+
+// Renewal is the form that stores a Revision with today's names. The zero value shows nothing.
+type Renewal struct {
+	Action         string   // URL
+	People, Groups []string // each has a former and a present name
+	HasLetterhead  bool     // the letterhead has changed
+}
+
+// HasNames reports whether more than the names of groups has changed.
+func (r Renewal) HasNames() bool { return len(r.People) > 0 || r.HasLetterhead }
+
+// GroupList returns Groups as one line.
+func (r Renewal) GroupList() string { return strings.Join(r.Groups, ", ") }
 
 // Close is the form that closes the month of a group, which stores a Revision. The zero value shows nothing.
 type Close struct {

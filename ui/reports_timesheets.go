@@ -18,6 +18,7 @@ type Timesheets struct {
 	// Warning warns that check-ins may be missing. It is "" for no warning.
 	Warning  string
 	IsPaused bool // the school has kept no attendance of its staff on some of the days
+	IsLocked bool // the month is closed for all sheets, and the user is no administrator
 	Tabs     []TimesheetTab
 	Today    StaffToday // zero unless the page is a summary that includes today
 	// Untaken lists the missing roll calls that the user can take, so that unknown attendance becomes known.

@@ -106,6 +106,10 @@ func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
 			d.Doubts = len(people)
 		}
 		d.Counsels = duties.Has(attendance.CounsellorDuty)
+		d.ToSign, err = readOwnToSign(tx)
+		if err != nil {
+			return err
+		}
 		if d.MonthHints, err = readMonthHints(r, tx); err != nil {
 			return err
 		}

@@ -1,7 +1,11 @@
 package pages
 
 import (
+	"maps"
+	"slices"
+
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/reports/monthend"
 	"github.com/hadir-school/hadir/school/reports/recap"
@@ -9,8 +13,8 @@ import (
 )
 
 // After a month has ended, the school closes each group's attendance sheet, which stores a final copy (a revision) for
-// signing. This file builds the reminders about that: sheets to close, closed sheets whose data has changed since, and
-// gaps that a homeroom teacher can still fill.
+// signing. This file builds the reminders about that: sheets to close, closed sheets whose data has changed since, new
+// revisions to sign, and gaps that a homeroom teacher can still fill.
 
 // hintDays is the number of days at the start of a month on which a homeroom teacher is reminded of the previous month.
 const hintDays = 10
@@ -59,7 +63,50 @@ func (s *Site) readChangedMonths(r *request, tx *access.Scope, d *ui.ChangedMont
 		}
 		d.Months = append(d.Months, ui.DraftMonth{Month: m.Days.Since.Time(), Groups: m.Groups, Href: href})
 	}
-	return nil
+
+	// A sheet that is a draft again is not worth signing.
+	d.ToSign, err = readToSign(tx, func(x attendance.Closing) bool {
+		return !slices.ContainsFunc(changes.Months, func(m recap.ChangedMonth) bool {
+			return m.Days == x.Days() && slices.Contains(m.Groups, x.Name)
+		})
+	})
+	return err
+}
+
+// readToSign returns the months with new revisions that need signatures, the oldest month first. It considers only the
+// revisions that keep accepts.
+func readToSign(tx *access.Scope, keep func(attendance.Closing) bool) (months []ui.DraftMonth, _ error) {
+	all, err := recap.ToSign(tx)
+	if err != nil {
+		return nil, err
+	}
+	byMonth := make(map[attendance.Day][]attendance.Closing)
+	for _, x := range all {
+		if keep(x) {
+			byMonth[x.Month] = append(byMonth[x.Month], x)
+		}
+	}
+
+	for _, first := range slices.Sorted(maps.Keys(byMonth)) {
+		revisions, sel := byMonth[first], recap.Selection{Days: first.Month(), View: recap.Days}
+		if len(revisions) == 1 {
+			sel.GroupID = revisions[0].GroupID
+		}
+		m := ui.DraftMonth{Month: first.Time(), Href: recapOf(sel)}
+		for _, x := range revisions {
+			m.Groups = append(m.Groups, x.Name)
+		}
+		grade.Sort(m.Groups, func(name string) string { return name })
+		months = append(months, m)
+	}
+	return months, nil
+}
+
+// readOwnToSign returns the new revisions that the caller signs as a homeroom teacher or as the head of a department.
+func readOwnToSign(tx *access.Scope) ([]ui.DraftMonth, error) {
+	return readToSign(tx, func(x attendance.Closing) bool {
+		return x.Imprint != nil && slices.Contains(x.Imprint.Teachers, tx.Viewer.ID)
+	})
 }
 
 // readChangedPart reads the part of a home page that JavaScript refreshes while closed sheets are unchecked.

@@ -175,7 +175,14 @@ func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err er
 	d.MayExcuse = p.mayEnterLeave(tx)
 	forms := newLeaveForms(&d.Inputs)
 	d.Fixes = p.fixForms(tx, d.Inputs)
-	if earliest := tx.EarliestDayOf(user); len(d.Fixes) == 0 && p.day < earliest {
+	d.IsLocked, err = isLocked(tx, user, p.day)
+	if err != nil {
+		return err
+	}
+	if d.IsLocked && !d.IsToday { // The buttons would offer only other days.
+		d.MayExcuse = false
+	}
+	if earliest := tx.EarliestDayOf(user); len(d.Fixes) == 0 && p.day < earliest && !d.IsLocked {
 		d.DaysBack = int(tx.Today() - earliest)
 	}
 	// A check-in or check-out by hand is possible only on the day of the person's current session.
@@ -211,6 +218,14 @@ func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err er
 		return err
 	}
 	return forms.addSheet(tx, p, leave, d)
+}
+
+// isLocked reports whether a person's day is in a closed month, which the caller may not change.
+func isLocked(tx *access.Scope, user uint64, day attendance.Day) (bool, error) {
+	if tx.Viewer.Role == attendance.Admin {
+		return false, nil
+	}
+	return tx.IsClosedFor(user, day)
 }
 
 // readSemester reads the totals of the day's semester, unless the caller sees only that day.

@@ -44,6 +44,10 @@ func (s *Site) readLateSlip(r *request, d *ui.LateSlip) error {
 		note := facts.LateNote(tx, p.facts, p.user.ID, p.day, session)
 		d.Member = uiMember(tx, p.user.Name, p.marks[session-1])
 		d.Reason, d.May = note.Text, facts.MayChange(tx, nil, note)
+		d.IsLocked, err = isLocked(tx, p.user.ID, p.day)
+		if err != nil {
+			return err
+		}
 		d.Nth, err = lateDaysUntil(tx, p.user.ID, p.day)
 		return err
 	})

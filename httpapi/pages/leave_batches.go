@@ -369,7 +369,11 @@ func readBatchForms(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 		d.Note.Acts = []ui.NoteAct{{Key: act, State: toggled.State.String()}}
 	}
 	d.MayChange = mayToggle || mayExtend
-	return nil
+	if mayToggle {
+		return nil
+	}
+	d.IsLocked, err = isLocked(tx, n.UserID, n.First)
+	return err
 }
 
 // readBatchPeople reads the people of a batch, sorted by their class on the note's first day, and then by name.

@@ -74,7 +74,7 @@ const cacheForEver = "public, max-age=31536000, immutable"
 // asset sends a static file, such as a style sheet. If the requested name contains the hash of the current content, the
 // browser may cache the file for ever.
 func (s *Site) asset(r *auth.Request) error {
-	if tag, is := strings.CutPrefix(r.Var("name"), logoPrefix); is {
+	if tag, is := strings.CutPrefix(r.Var("name"), ui.LogoPrefix); is {
 		return s.logo(r, tag)
 	}
 	a, exact, exists := s.ui.Asset(r.Var("name"))

@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"errors"
 	"net/http"
 
 	"github.com/hadir-school/hadir/cluster"
@@ -10,37 +11,36 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// logoPrefix begins the asset name of the school's logo. The logo is served as an asset, because a kiosk caches assets
-// for use without a connection.
-const logoPrefix = "logo."
-
 // readLetterhead returns the letterhead for the frame of a page.
 func readLetterhead(tx *store.ReadTx) (ui.Letterhead, error) {
 	l, err := letterhead.Get(tx)
 	if err != nil {
 		return ui.Letterhead{}, err
 	}
-	d := ui.Letterhead{Above: l.Above, Address: l.Address, Place: l.Place, Phone: l.Phone, Dial: l.Dial()}
-	if tag := letterhead.LogoTag(tx); tag != "" {
-		d.Logo = "/assets/" + logoPrefix + tag
-	}
-	return d, nil
+	return ui.Letterhead{
+		Logo: ui.LogoURL(letterhead.LogoTag(tx)), Above: l.Above, Address: l.Address, Place: l.Place,
+		Phone: l.Phone, Dial: l.Dial(),
+	}, nil
 }
 
 // logo sends the school's logo. It needs no session, because the sign-in page shows the logo. If tag identifies the
-// current logo, the browser may cache the response for ever.
+// current logo, or one that a closed month prints, the browser may cache the response for ever.
 func (s *Site) logo(r *auth.Request, tag string) error {
 	var picture []byte
 	var media string
-	var isCurrent bool
+	var hasTag bool
 	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		isCurrent = tag == letterhead.LogoTag(tx)
+		picture, media, err = letterhead.FormerLogo(tx, tag)
+		hasTag = err == nil || tag == letterhead.LogoTag(tx)
+		if !errors.Is(err, store.ErrNotFound) {
+			return err
+		}
 		picture, media, err = letterhead.Logo(tx)
 		return err
 	}); err != nil {
 		return err
 	}
-	if isCurrent {
+	if hasTag {
 		r.Header().Set("Cache-Control", cacheForEver)
 	}
 	return r.Send(http.StatusOK, media, picture)

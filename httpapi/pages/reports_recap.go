@@ -101,6 +101,9 @@ func readRecap(r *request, d *ui.Recap) error {
 		if err == nil && len(list.Sheets) == 1 {
 			d.Earlier, err = readEarlierNotice(tx, list.Sheets[0], lang)
 		}
+		if err == nil && len(list.Sheets) == 1 && !d.Parts.IsDivided() {
+			err = readRevisions(tx, list.Sheets[0], sel.Revision != 0, lang, d)
+		}
 		return err
 	})
 
@@ -151,7 +154,6 @@ func readRecap(r *request, d *ui.Recap) error {
 		d.Notes = address(classNotesPath, datesOf(sel.Days, "group_id", web.Cursor(list.Sheets[0].GroupID))...)
 	}
 	if single {
-		linkRevisions(list.Sheets[0], sel.Revision != 0, zone, d)
 		d.Digest = uiDigest(list.Sheets[0], byName, lang)
 		d.Digest.Status, d.Digest.Roll = d.Sheets[0].Status, missingRollURL
 	}
@@ -223,23 +225,6 @@ func linkPeriods(sel recap.Selection, today attendance.Day, d *ui.Recap) {
 	}
 }
 
-// linkRevisions links a sheet's stored revisions, the latest first. If the request has selected a revision, it also
-// links the sheet with the current data.
-func linkRevisions(s recap.Sheet, selected bool, zone siteZone, d *ui.Recap) {
-	sel := s.Selection
-	for _, x := range slices.Backward(s.Revisions) {
-		sel.Revision = x.Revision
-		d.Revisions = append(d.Revisions, ui.Revision{
-			Number: x.Revision, Href: recapOf(sel), Fingerprint: x.Fingerprint(), Reason: x.Reason,
-			At: zone.local(x.At), Current: x.Revision == s.Revision,
-		})
-	}
-	if selected {
-		sel.Revision = 0
-		d.Present = recapOf(sel)
-	}
-}
-
 // recapPaper returns the table of a sheet. A name links to the person's month.
 func recapPaper(s recap.Sheet, lang ui.Lang) ui.Paper {
 	table := s.Table
@@ -303,6 +288,11 @@ func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 		return errorPage(err), nil
 	}
 
+	named := details{group: sel.GroupID, month: sel.Days.Since}
+	if isRenewal(in) {
+		return done(recapPath, "renewed", paramsOf(sel)...).naming(named), renew(r, in, sel)
+	}
+
 	ask := stay(http.StatusConflict)
 	closeSheets := recap.CloseIfTaken
 	switch {
@@ -315,5 +305,5 @@ func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 	if errors.Is(err, recap.ErrNotTaken) {
 		return ask, nil
 	}
-	return done(recapPath, "closed", paramsOf(sel)...).naming(details{group: sel.GroupID, month: sel.Days.Since}), err
+	return done(recapPath, "closed", paramsOf(sel)...).naming(named), err
 }

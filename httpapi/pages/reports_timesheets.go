@@ -77,6 +77,10 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 			return err
 		}
 
+		isOpen := func(s timesheet.Sheet) bool { return s.Revision == 0 }
+		isClosed := len(report.Sheets) > 0 && !slices.ContainsFunc(report.Sheets, isOpen)
+		d.IsLocked = isClosed && tx.Viewer.Role != attendance.Admin
+
 		// Add the roll calls that are still missing, whether staff attendance was switched off, and today's attendance.
 		if d.Untaken, err = readUntakenStaff(tx, report, departments); err != nil {
 			return err

@@ -187,7 +187,7 @@ func changeBatch(
 	if err != nil {
 		return Batch{}, problem.NotDone(key, err)
 	}
-	if err := revise(ctx, c, key, closed, users...); err != nil {
+	if err := revise(ctx, c, key, closed, recap.Cause{Users: users, Seq: result.Outcome.Seq}); err != nil {
 		return Batch{}, err
 	}
 

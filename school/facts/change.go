@@ -185,7 +185,8 @@ func decideWith(
 	if err != nil {
 		return attendance.Fact{}, problem.NotDone(key, err)
 	}
-	if err := revise(ctx, c, key, closed, user); err != nil {
+	cause := recap.Cause{Users: []uint64{user}, Seq: result.Outcome.Seq}
+	if err := revise(ctx, c, key, closed, cause); err != nil {
 		return attendance.Fact{}, err
 	}
 	return access.DetailOf[attendance.Fact](ctx, c, key, result)
@@ -206,8 +207,8 @@ func Answered(s *access.Scope, c *access.Caller, key string, b attendance.Body) 
 }
 
 // revise stores the revisions of closed months after a change about some users.
-func revise(ctx context.Context, c *access.Caller, key string, closed []recap.Selection, users ...uint64) error {
-	if err := recap.Revise(ctx, c, recap.Cause{Users: users}, closed); err != nil {
+func revise(ctx context.Context, c *access.Caller, key string, closed []recap.Selection, cause recap.Cause) error {
+	if err := recap.Revise(ctx, c, cause, closed); err != nil {
 		const detail = "The change is stored. Send it again under the same idempotency key, or close the month again, to store its revision."
 		return problem.NotDone(key, problem.New(problem.CodePartlyDone, detail).Because(err))
 	}

@@ -157,7 +157,7 @@ func readRevisions(s *access.Scope, last uint64) (recap.Cause, []recap.Selection
 // readSteps returns what the steps of an act's undo have changed up to the decision last, with their newest reason. The
 // rest of an interrupted undo has no reason if only the earlier steps have changed a closed month.
 func readSteps(s *access.Scope, act store.Act, last uint64) (revisions, error) {
-	r := revisions{closedMonths: newClosedMonths(s)}
+	r := revisions{closedMonths: newClosedMonths(s), Cause: recap.Cause{Seq: last, IsUndo: true}}
 	r.Unsigned = make(map[uint64]attendance.DaySet)
 	r.since, _ = s.Params().Zone.Day(act.At)
 

@@ -279,6 +279,30 @@ func TestUndoWaitsUntilOtherChangesOfAClosedMonthAreSigned(t *testing.T) {
 	}
 }
 
+// Budi's change arrives between the undo and its revision.
+func TestUndoRevisesItsOwnPeopleIfAnotherChangeArrives(t *testing.T) {
+	s := setUp(schooltest.New(t))
+	late := attendance.Correction{UserID: ani, Day: monday, Session: 1, Code: attendance.Late, Reason: "bus"}
+	seq := s.DoAs(by(admin), attendance.PutFact{Content: late}).Seq
+	s.closeNovember()
+	s.DoAs(by(admin), attendance.Undo{Seq: seq, Reason: "wrong pupil"})
+	late.UserID = budi
+	s.Put(late)
+
+	for range 2 {
+		s.Must(s.run(admin, seq, "wrong pupil"))
+	}
+	all := s.revisions(classA)
+	if len(all) != 2 {
+		t.Fatalf("got %d revisions, want 2", len(all))
+	}
+	for _, line := range all[1].Lines {
+		if code := line.Days[monday-all[1].Month][0]; code == attendance.Late {
+			t.Errorf("revision 2 has user %d as late", line.UserID)
+		}
+	}
+}
+
 func TestUndoneMoveRevisesBothClasses(t *testing.T) {
 	s := setUp(schooltest.New(t))
 	c := s.Caller(admin)

@@ -72,6 +72,9 @@ func (s school) closeAt(level uint32) {
 
 // downgradeClosing removes from a closing what the release with that level did not store.
 func downgradeClosing(x *attendance.Closing, level uint32) {
+	if level < attendance.Level {
+		x.Imprint = nil
+	}
 	if level > release050 {
 		return
 	}

@@ -71,7 +71,7 @@ func TestPrincipalSettlesClosesAndPrintsTheMonth(t *testing.T) {
 	s.press(teacherID, monthEnd, "approved")
 	s.wantWords(teacherID, monthEnd, "Complete", "Close and print all", "!"+texttest.English(t, "monthend.open"))
 	s.wantWords(teacherID, monthEnd+"/sheets", "Some sheets are drafts",
-		"!"+texttest.Phrase(t, "paper.revision", "Revision")+" 1")
+		"!"+texttest.Phrase(t, "sheet.revision", "Revision")+" 1")
 
 	s.setIncomplete(incomplete.NodeAway)
 	wantParts(t, string(s.form(teacherID, monthEnd, "", http.StatusConflict).body), `name="anyway"`)
@@ -81,7 +81,7 @@ func TestPrincipalSettlesClosesAndPrintsTheMonth(t *testing.T) {
 		wantParts(t, papers, "data-autoprint")
 		wantParts(t, wordsOf(papers), "Total 3 1 0 48 26 0 65")
 		wantAbsent(t, papers, texttest.Phrase(t, "sheet.draft", "raft"),
-			texttest.Phrase(t, "paper.revision", "Revision")+" 2")
+			texttest.Phrase(t, "sheet.revision", "Revision")+" 2")
 		for group, times := range map[int]int{1: 2, 2: 2, 3: 1} { // The summary names those of the classes.
 			code := s.sheet(fmt.Sprint("month=2026-11&group_id=", group)).Fingerprint
 			if n := strings.Count(papers, "Revision 1 · verification code "+code); n != times {

@@ -62,7 +62,7 @@ func Close(ctx context.Context, c *access.Caller, days attendance.DayRange, show
 		if err != nil {
 			return err
 		}
-		open, err = m.ReadOpen(s)
+		open, err = m.ReadOpen(ctx, s)
 		return err
 	}); err != nil {
 		return err

@@ -1,6 +1,7 @@
 package monthend
 
 import (
+	"context"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -8,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Open contains the outstanding tasks that should be resolved before a month is closed, which freezes its attendance
@@ -17,7 +19,10 @@ type Open struct {
 	Rolls    []Roll
 	Requests []attendance.Fact // leave requests that wait for a decision
 	Gaps     []Gap
-	Reviews  int // number of check-ins that wait for a decision
+	Hours    []Hours
+	Disputes []Roll // the roll calls in which two teachers contradict each other
+	Reviews  int    // number of check-ins that wait for a decision
+	Lines    int    // number of check-ins from attendance machines that wait for approval
 }
 
 // Roll lists the missing roll calls of a class or a department: the sessions in which attendance was not taken.
@@ -35,10 +40,13 @@ type Gap struct {
 	Sessions recap.NotTaken
 }
 
-// Len returns the number of outstanding tasks. Each session in a Roll or a Gap counts as one task.
+// Len returns the number of outstanding tasks. Each session in a Roll, a Gap or Hours counts as one task.
 func (o Open) Len() int {
-	n := len(o.Requests) + o.Reviews
-	for _, roll := range o.Rolls {
+	n := len(o.Requests) + o.Reviews + o.Lines
+	for _, h := range o.Hours {
+		n += len(h.NoCheckOut) + len(h.Doubtful)
+	}
+	for _, roll := range slices.Concat(o.Rolls, o.Disputes) {
 		n += len(roll.Sessions)
 	}
 	for _, gap := range o.Gaps {
@@ -49,7 +57,12 @@ func (o Open) Len() int {
 
 // ReadOpen returns the outstanding tasks of the classes and departments that are not closed yet. s must be the scope
 // with which m was read.
-func (m Month) ReadOpen(s *access.Scope) (o Open, err error) {
+func (m Month) ReadOpen(ctx context.Context, s *access.Scope) (o Open, err error) {
+	register, err := s.Register(m.Days)
+	if err != nil {
+		return o, err
+	}
+
 	people := make(map[uint64]bool)
 	for _, group := range slices.Concat(recap.SchoolOf(m.Sheets).Classes, m.Staff) {
 		if len(group.Revisions) > 0 { // The group's month is already closed.
@@ -64,7 +77,7 @@ func (m Month) ReadOpen(s *access.Scope) (o Open, err error) {
 			if row.ID != s.Viewer.ID && (!isDepartment || row.Role != attendance.Student) {
 				roll.Sessions.Add(m.Days.Since, row.Days...)
 			}
-			gap, err := m.readGap(s, row)
+			gap, err := m.readGap(s, register, row)
 			if err != nil {
 				return o, err
 			}
@@ -75,8 +88,29 @@ func (m Month) ReadOpen(s *access.Scope) (o Open, err error) {
 		if len(roll.Sessions) > 0 {
 			o.Rolls = append(o.Rolls, roll)
 		}
+
+		disputed, err := m.readDisputes(s, register, group)
+		if err != nil {
+			return o, err
+		}
+		if len(disputed.Sessions) > 0 {
+			o.Disputes = append(o.Disputes, disputed)
+		}
+		if isDepartment {
+			o.Hours, err = m.appendHours(ctx, s, o.Hours, group.GroupID)
+			if err != nil {
+				return o, err
+			}
+		}
+	}
+	if len(people) == 0 {
+		return o, nil
 	}
 
+	o.Lines, err = m.countWaitingLines(s.ReadTx)
+	if err != nil {
+		return o, err
+	}
 	if o.Requests, err = m.readRequests(s, people); err != nil {
 		return o, err
 	}
@@ -85,14 +119,10 @@ func (m Month) ReadOpen(s *access.Scope) (o Open, err error) {
 }
 
 // readGap returns the Gap of the person in a row. For a pupil, it has no sessions.
-func (m Month) readGap(s *access.Scope, row recap.Row) (Gap, error) {
+func (m Month) readGap(s *access.Scope, register *store.Register, row recap.Row) (Gap, error) {
 	gap := Gap{User: row.User}
 	if row.Role == attendance.Student || row.Totals[attendance.Absent]+row.Totals[attendance.Unknown] == 0 {
 		return gap, nil
-	}
-	register, err := s.Register(m.Days)
-	if err != nil {
-		return gap, err
 	}
 	_, facts, err := register.Read(row.ID)
 	if err != nil {
@@ -133,7 +163,7 @@ func (m Month) readRequests(s *access.Scope, people map[uint64]bool) (open []att
 	return open, nil
 }
 
-// countReviews returns how many check-ins of some people in the month wait for a decision.
+// countReviews returns how many check-ins in the month, of some people or of unknown cards, wait for a decision.
 func (m Month) countReviews(s *access.Scope, people map[uint64]bool) (n int, err error) {
 	all, err := checkin.AllReviews(s.ToView(m.Days), 0)
 	if err != nil {
@@ -142,7 +172,8 @@ func (m Month) countReviews(s *access.Scope, people map[uint64]bool) (n int, err
 	for _, review := range all {
 		// A check-in belongs to the month by the day that the server has assigned, or by the day on the client's clock.
 		claimed, _ := s.Params().Zone.Day(review.Tap.ClientTime)
-		if people[review.Tap.UserID] && (m.Days.Has(review.Tap.Day) || m.Days.Has(claimed)) {
+		mayCount := people[review.Tap.UserID] || review.Tap.UserID == 0
+		if mayCount && (m.Days.Has(review.Tap.Day) || m.Days.Has(claimed)) {
 			n++
 		}
 	}

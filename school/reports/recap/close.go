@@ -142,7 +142,17 @@ func readDecided(ctx context.Context, c *access.Caller, r reader) (sheets []Shee
 			return errMayNotClose
 		}
 		sheets, err = r.read(s)
-		return err
+		if err != nil {
+			return err
+		}
+		typedFor, err := typedPrincipal(s.ReadTx)
+		if err != nil {
+			return err
+		}
+		for i := range sheets {
+			sheets[i].imprint = sheets[i].present.imprint(typedFor)
+		}
+		return nil
 	})
 	return sheets, err
 }
@@ -150,7 +160,7 @@ func readDecided(ctx context.Context, c *access.Caller, r reader) (sheets []Shee
 // closeSheet stores a revision of a sheet, and also succeeds if a faster request has stored the current results. That
 // happens when a button is pressed twice.
 func closeSheet(ctx context.Context, c *access.Caller, s Sheet, reason string) (attendance.Closing, error) {
-	x, refusal := storeRevision(ctx, c, s, reason)
+	x, refusal := storeRevision(ctx, c, s, Cause{Reason: reason})
 	if !problem.IsCode(refusal, problem.Code(attendance.FactChanged.String())) {
 		return x, refusal
 	}
@@ -166,10 +176,10 @@ func closeSheet(ctx context.Context, c *access.Caller, s Sheet, reason string) (
 }
 
 // storeRevision stores a sheet as the next revision. It fails if a concurrent request has stored that revision first.
-func storeRevision(ctx context.Context, c *access.Caller, s Sheet, reason string) (attendance.Closing, error) {
+func storeRevision(ctx context.Context, c *access.Caller, s Sheet, cause Cause) (attendance.Closing, error) {
 	x := s.next()
 	if s.HasChanged() {
-		x.Reason = reason
+		x.Reason, x.Cause = cause.Reason, cause.Seq
 	}
 	result, err := c.Step(ctx, attendance.PutFact{Content: x})
 	if err != nil {
@@ -208,13 +218,16 @@ func ClosedMonthsOfGroup(tx *store.ReadTx, group uint64, days attendance.DaySet)
 type Cause struct {
 	Users  []uint64 // the people whose results it may have changed
 	Reason string   // "" for a note or a correction, which has its own
+	Seq    uint64   // the event of that note or correction, or the last event of an undo
+	IsUndo bool
 
 	// Unsigned contains, by user, the days whose evidence was taken back; see [store.Turnouts].
 	Unsigned map[uint64]attendance.DaySet
 }
 
-// Revise closes months again after a change. It skips a sheet on which the results of other people have changed too,
-// and an unfinished month.
+// Revise closes months again after a change. It skips an unfinished month, and a sheet on which the results of other
+// people have changed too. An undo cannot wait for the next closing, which would keep the absences that it has taken
+// back. It revises such a sheet for its own people only, and the sheet remains a draft.
 //
 // If the last revision has no minutes worked, the new revision has none either: minutes that are computed today may
 // differ from those on the signed paper.
@@ -224,17 +237,43 @@ func Revise(ctx context.Context, c *access.Caller, cause Cause, months []Selecti
 		if err != nil {
 			return err
 		}
-		if s := sheets[0]; s.HasChanged() && !s.IsUnfinished() && !s.differsBeyond(cause.Users) {
-			if _, err := storeRevision(ctx, c, s, cause.Reason); err != nil {
-				return err
-			}
+		s, isDue := sheets[0].revisedFor(cause)
+		if !isDue {
+			continue
+		}
+		if _, err := storeRevision(ctx, c, s, cause); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-// HaveChangedBeyond reports whether [Revise] would skip one of the finished months, because the results of people other
-// than the users have changed.
+// revisedFor returns the sheet to store after a change, and reports whether there is one; see [Revise].
+func (s Sheet) revisedFor(cause Cause) (_ Sheet, isDue bool) {
+	if !s.HasChanged() || s.IsUnfinished() {
+		return s, false
+	}
+	if !s.differsBeyond(cause.Users) {
+		return s, true
+	}
+	n := len(s.Revisions)
+	if !cause.IsUndo || s.seqs[n-1] > cause.Seq { // A revision that follows the undo contains it.
+		return s, false
+	}
+
+	isOther := func(row Row) bool { return !slices.Contains(cause.Users, row.ID) }
+	s.Rows = slices.DeleteFunc(slices.Clone(s.Rows), isOther)
+	for _, l := range s.Revisions[n-1].Lines {
+		signed := Row{User: attendance.User{ID: l.UserID}, Days: l.Days, Minutes: l.Minutes}
+		if isOther(signed) {
+			s.Rows = append(s.Rows, signed)
+		}
+	}
+	return s, s.differsBeyond(nil)
+}
+
+// HaveChangedBeyond reports whether the results of people other than the users have changed in one of the finished
+// months.
 func HaveChangedBeyond(s *access.Scope, months []Selection, users []uint64) (bool, error) {
 	for _, sel := range months {
 		sheets, err := ReadEach(s, sel, func() error { return nil })

@@ -31,6 +31,8 @@
 //     timesheet, unless it is from release 0.4.0 or earlier.
 //   - In a closed month, the last revision determines whether an absence is A or unknown, in every view; see
 //     [store.Turnouts].
+//   - A revision prints the names, signers and letterhead that it was stored with, until a person is erased; see
+//     [Margins] and [Renew]. A revision of 0.8.0 or earlier keeps only the name of its group.
 //   - Revisions are immutable. Closing an unchanged month stores nothing, so closing is idempotent.
 //
 // # Trade-offs

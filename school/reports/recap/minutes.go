@@ -66,11 +66,15 @@ const rowsPerNote = 100
 func (s Sheet) minutesNotes(l sheet.Language) (notes []string) {
 	all := make([]string, len(s.Rows))
 	for i, row := range s.Rows {
-		m := row.Minutes
-		all[i] = fmt.Sprintf("%s %s / %d / %d", row.Name, sheet.Duration(int(m.Worked)).Text, m.Late, m.Early)
+		all[i] = row.Name + " " + minutesText(row.Minutes)
 	}
 	for part := range slices.Chunk(all, rowsPerNote) {
 		notes = append(notes, l.Text("sheet.staff.minutes", strings.Join(part, " · ")))
 	}
 	return notes
+}
+
+// minutesText returns the hours worked, the minutes late and the minutes left early, as in "8:10 / 20 / 15".
+func minutesText(m attendance.WorkMinutes) string {
+	return fmt.Sprintf("%s / %d / %d", sheet.Duration(int(m.Worked)).Text, m.Late, m.Early)
 }

@@ -29,13 +29,14 @@ func (n *NotTaken) Add(since attendance.Day, days ...attendance.Letters) {
 	for i, letters := range days {
 		for index, code := range letters {
 			if code == attendance.Unknown {
-				n.insert(Session{since + attendance.Day(i), uint8(index + 1)})
+				n.Insert(Session{since + attendance.Day(i), uint8(index + 1)})
 			}
 		}
 	}
 }
 
-func (n *NotTaken) insert(s Session) {
+// Insert adds a session, unless it is listed already.
+func (n *NotTaken) Insert(s Session) {
 	at, found := slices.BinarySearchFunc(*n, s, Session.compare)
 	if !found {
 		*n = slices.Insert(*n, at, s)

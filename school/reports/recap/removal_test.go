@@ -86,3 +86,17 @@ func TestRemovalChangesNoMonthThatWasClosedEarly(t *testing.T) {
 		t.Errorf("the rows are %+v, want %+v", after.Rows, before.Rows)
 	}
 }
+
+func TestRemovedPrincipalSignsNoOtherGroup(t *testing.T) {
+	t.Parallel()
+	s, head := newHeadedClass(t)
+	other := s.AddGroup("7B", attendance.Class, []uint64{pupil - 1})
+	s.At(attended.Month().Until, "07:00")
+	closeClass(s)
+	s.Do(attendance.RemoveUser{UserID: head})
+
+	closed, open := readSheet(s, class, recap.Days), readSheet(s, other, recap.Days)
+	if len(closed.Principal) != 1 || len(open.Principal) != 0 {
+		t.Errorf("%v sign the closed class, and %v the open class", closed.Principal, open.Principal)
+	}
+}

@@ -22,6 +22,9 @@ type revisionsKey struct {
 type Signed struct {
 	First, Last attendance.Closing // read only
 	Fingerprint string             // the hash of Last that is printed on the signed paper
+	Margins     *Margins           // the letterhead and the signers of Last; nil if it has kept none
+
+	seq uint64 // the event that stored Last
 }
 
 // NewRevisions returns a reader that is valid as long as tx.
@@ -37,13 +40,30 @@ func (r *Revisions) Of(group uint64, day attendance.Day) (Signed, error) {
 		return signed, nil
 	}
 
-	all, err := r.tx.Closings(group, key.month)
+	all, err := r.tx.ClosingFacts(group, key.month)
 	if err != nil {
 		return Signed{}, err
 	}
 	if n := len(all); n > 0 {
-		signed = Signed{First: all[0], Last: all[n-1], Fingerprint: all[n-1].Fingerprint()}
+		signed.First, _ = all[0].Content.(attendance.Closing)
+		signed.Last, _ = all[n-1].Content.(attendance.Closing)
+		signed.Fingerprint, signed.seq = signed.Last.Fingerprint(), all[n-1].Seq
+	}
+	if signed.Last.Imprint != nil {
+		margins, err := keptMargins(r.tx, signed.Last, signed.seq)
+		if err != nil {
+			return Signed{}, err
+		}
+		signed.Margins = &margins
 	}
 	r.months[key] = signed
 	return signed, nil
+}
+
+// AsPrinted returns a user with the name and the numbers that the last revision prints.
+func (r *Revisions) AsPrinted(u attendance.User, signed Signed) (attendance.User, error) {
+	if signed.Margins == nil {
+		return u, nil
+	}
+	return r.tx.AsPrinted(u, signed.seq)
 }

@@ -113,8 +113,10 @@ func (school School) Table(l sheet.Language) sheet.Table {
 	}
 
 	t := sum.Table(l)
-	t.Name, t.School = l.Text("recap.school"), first.School
-	t.Signatures = []sheet.Signature{Signature(l.Text("sheet.principal"), first.Principal...)}
+	margins := signedMargins(school.Classes)
+	t.Name = l.Text("recap.school")
+	t.School, t.Letterhead = margins.School, margins.Letterhead
+	t.Signatures = []sheet.Signature{Signature(l.Text("sheet.principal"), margins.Principal...)}
 	if listed > school.Pupils && !school.isOld {
 		t.Notes = append(t.Notes, l.Text("sheet.counted_once"))
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/school/site/letterhead"
+	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -25,17 +25,22 @@ type Sheet struct {
 	Tally
 	Coverage attendance.Coverage // the part of the period in which any row's attendance counts
 
-	School    string
+	Margins
+	Outdated Outdated // zero unless the sheet equals its last revision
+
 	HasRoll   bool // roll calls are possible: the group is a class, and is not deleted
 	IsOutline bool // only Selection and Name are set; see ReadList
 	IsPartial bool // the sheet omits school days that the calling teacher may not see
 	IsExtract bool // the sheet is partial, or the caller is a pupil; it has no revisions and no signers
 
-	Revisions           []attendance.Closing // the month's revisions, ascending; only in the view Days
-	Teachers, Principal []attendance.User    // the signers, as of the last day
-	Acting              []attendance.User    // substitutes who run the class on that day, and sign for Teachers
+	Revisions []attendance.Closing // the month's revisions, ascending; only in the view Days
 
 	HasMinutes bool // Row.Minutes is set, because the last or the next revision stores minutes
+
+	seqs     []uint64            // the event of each revision
+	revision *Revision           // the origin of the sheet's revision, if its table states it
+	present  Margins             // what a new revision would keep
+	imprint  *attendance.Imprint // present in its stored form; set only by readDecided
 
 	isClass  bool
 	isStored bool // its rows are read from a revision
@@ -78,7 +83,7 @@ func (s Sheet) HasChanged() bool { return s.Revision == 0 && len(s.Revisions) > 
 func (s Sheet) next() attendance.Closing {
 	x := attendance.Closing{
 		GroupID: s.GroupID, Month: s.Days.Since, Revision: uint32(len(s.Revisions) + 1), Name: s.Name,
-		Edition: attendance.Edition, HasMinutes: s.HasMinutes,
+		Edition: attendance.Edition, HasMinutes: s.HasMinutes, Imprint: s.imprint,
 	}
 	if s.Coverage.IsPartial() {
 		x.FirstCounted = s.Coverage.Since
@@ -137,7 +142,12 @@ func (r reader) read(s *access.Scope) (sheets []Sheet, err error) {
 	}
 	r.turnouts = s.Turnouts(r.Days, s.Now())
 	r.turnouts.Unsigned = r.unsigned
-	if r.principal, err = SigningPrincipals(s.ReadTx, r.Days.Until-1); err != nil {
+	r.principal, err = signingPrincipals(s.ReadTx, r.Days.Until-1, attendance.MaxMillis)
+	if err != nil {
+		return nil, err
+	}
+	r.letterhead, err = presentLetterhead(s.ReadTx)
+	if err != nil {
 		return nil, err
 	}
 	for _, g := range groups {
@@ -178,7 +188,8 @@ type reader struct {
 	turnouts  *store.Turnouts             // computes the attendance codes
 	principal []attendance.User           // the principals who sign the sheets
 
-	unsigned map[uint64]attendance.DaySet // see Cause
+	letterhead *sheet.Letterhead            // as it is today
+	unsigned   map[uint64]attendance.DaySet // see Cause
 }
 
 func (r reader) isPupil() bool { return r.Reach() == access.Own }
@@ -247,7 +258,8 @@ func (r reader) allGroups() ([]attendance.Group, error) {
 
 // sheet returns the sheet of one group, limited to what the caller may see.
 func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
-	s = Sheet{Selection: r.Selection, Name: g.Name, School: r.Params().School, IsExtract: r.isPupil(), today: r.Today()}
+	s = Sheet{Selection: r.Selection, Name: g.Name, IsExtract: r.isPupil(), today: r.Today()}
+	s.School = r.Params().School
 	s.GroupID, s.HasRoll = g.ID, g.Kind == attendance.Class && !r.IsArchived(g.ID)
 	if !s.IsExtract {
 		if err := r.readSignatures(&s); err != nil {
@@ -263,8 +275,7 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 		return s, errNoSheet
 	}
 	if x, stored := s.Closing(); stored {
-		s.Name, s.HasMinutes = x.Name, x.HasMinutes
-		s.isStored = true
+		s.HasMinutes, s.isStored = x.HasMinutes, true
 		s.Rows, err = r.storedRows(x)
 	} else {
 		s.Rows, err = r.judgedRows(g.ID)
@@ -293,6 +304,9 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	if err := r.limit(&s); err != nil {
 		return s, err
 	}
+	if err := r.showAsSigned(&s, g); err != nil {
+		return s, err
+	}
 	if err := r.hideNumbers(s.Rows); err != nil {
 		return s, err
 	}
@@ -315,52 +329,6 @@ func (s *Sheet) sum() {
 	}
 }
 
-// SigningPrincipals returns the principals who sign a document about a day. That is the principal whom the school's
-// letterhead names, or else the users who held the principal's duty on that day.
-//
-// The letterhead has no history. If it names a user who took over the duty after that day, the earlier principals sign.
-// For example, a new principal starts in February, and January's report still bears the name of her predecessor.
-func SigningPrincipals(tx *store.ReadTx, day attendance.Day) ([]attendance.User, error) {
-	today := tx.DayAt(tx.Meta().Clock)
-	l, errLetterhead := letterhead.Get(tx)
-	present, errPresent := access.Holders(tx, attendance.PrincipalDuty, max(day, today))
-	then, err := access.Holders(tx, attendance.PrincipalDuty, day)
-	if err := cmp.Or(errLetterhead, errPresent, err); err != nil {
-		return nil, err
-	}
-
-	// The duty of a principal ends with her last day at school.
-	then = slices.DeleteFunc(then, func(u attendance.User) bool { return u.LastDay != 0 && u.LastDay < day })
-	namesSuccessor := len(then) > 0 && slices.ContainsFunc(present, l.Names) && !slices.ContainsFunc(then, l.Names)
-	if l.Principal == "" || namesSuccessor {
-		return then, nil
-	}
-	return []attendance.User{{Name: l.Principal, NIP: l.NIP}}, nil
-}
-
-// readSignatures reads who signs a sheet, and the revisions of a month.
-func (r reader) readSignatures(s *Sheet) (err error) {
-	s.Principal = r.principal
-	day, err := r.signingDay(s.GroupID)
-	if err != nil {
-		return err
-	}
-	if s.Teachers, err = r.teachers(s.GroupID, day); err != nil {
-		return err
-	}
-	if s.Acting, err = access.ActingTeachers(r.ReadTx, s.GroupID, day); err != nil || r.View != Days {
-		return err
-	}
-	all, err := r.Closings(s.GroupID, r.Days)
-	if err != nil {
-		return err
-	}
-	if len(all) > 0 && all[0].Revision == 1 { // Without revision 1, they have expired and are being deleted.
-		s.Revisions = all
-	}
-	return nil
-}
-
 // LettersOf returns the attendance codes of a day's computed result, one for each session (block of school hours). On a
 // future day, every session has the code NotYet, even if leave is already approved.
 func LettersOf(v attendance.Verdict, future bool) attendance.Letters {
@@ -375,38 +343,4 @@ func counted(l attendance.Letters, future bool) attendance.Letters {
 		}
 	}
 	return l
-}
-
-// earlySignerEdition is the first edition of the rules (see [attendance.Edition]) in which a month that is closed
-// before its end is signed by the teachers of the day on which it was closed.
-const earlySignerEdition = 17
-
-// signingDay returns the day whose teachers sign the sheet of a group.
-func (r reader) signingDay(group uint64) (attendance.Day, error) {
-	closed, err := r.lastRevision(group)
-	if err != nil {
-		return 0, err
-	}
-	day := min(r.Days.Until-1, r.Today())
-	if closed.Edition >= earlySignerEdition {
-		closedOn, _ := r.Params().Zone.Day(closed.At)
-		day = min(day, closedOn)
-	}
-	return day, nil
-}
-
-// teachers returns the teachers of a group on a day.
-func (r reader) teachers(group uint64, day attendance.Day) (all []attendance.User, err error) {
-	people, err := r.PeopleDuring(group, day.Only())
-	if err != nil {
-		return nil, err
-	}
-	for _, id := range people[store.Responsible] {
-		u, err := r.User(id)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, u)
-	}
-	return all, nil
 }

@@ -63,7 +63,8 @@ func RulesNote(edition uint32, l sheet.Language) string {
 func (s Sheet) Table(l sheet.Language) sheet.Table {
 	t := sheet.Table{
 		Title: l.Text("sheet.title." + string(s.View)), Name: s.Name, Period: PeriodName(s.Days, l),
-		School: s.School, Columns: s.columns(l), Len: len(s.Rows), Layout: sheet.Paper, ID: s.GroupID,
+		School: s.School, Letterhead: s.Letterhead,
+		Columns: s.columns(l), Len: len(s.Rows), Layout: sheet.Paper, ID: s.GroupID,
 	}
 	if x, ok := s.Closing(); ok {
 		t.Rules, t.Coverage = RulesNote(x.Edition, l), CoverageNote(x.Coverage(), l)
@@ -86,6 +87,7 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 	if len(s.NotTaken) > 0 {
 		t.Notes = append(t.Notes, s.NotTaken.Note(l))
 	}
+	t.Notes = append(t.Notes, s.RevisionNotes(l)...)
 	if s.HasMinutes && s.isStored { // The timesheets show the current minutes, so only stored minutes are listed.
 		t.Notes = append(t.Notes, s.minutesNotes(l)...)
 	}
@@ -152,7 +154,11 @@ func ExactPercent(t attendance.Totals) float64 { return input.Decimal(int64(t.Ra
 // status returns the line that identifies a month's sheet as a revision, as changed since its revision, or as a draft.
 func (s Sheet) status(l sheet.Language) string {
 	if x, ok := s.Closing(); ok {
-		return l.Text("sheet.revision", x.Revision, x.Fingerprint())
+		status := l.Text("sheet.revision", x.Revision, x.Fingerprint())
+		if last := len(s.Revisions); int(x.Revision) < last {
+			status += " · " + l.Text("sheet.superseded", last)
+		}
+		return status
 	}
 	if s.HasChanged() {
 		return l.Text("sheet.changed", len(s.Revisions))

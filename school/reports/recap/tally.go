@@ -51,7 +51,7 @@ func (t *Tally) Add(other Tally) {
 		t.Rated[code] += other.Rated[code]
 	}
 	for _, s := range other.NotTaken {
-		t.NotTaken.insert(s)
+		t.NotTaken.Insert(s)
 	}
 }
 

@@ -28,6 +28,8 @@ type Table struct {
 	Warning  string // a notice that check-ins may be missing
 	Rules    string // names the version of the attendance rules that closed the month; "" for the current version
 
+	Letterhead *Letterhead // nil for the school's present letterhead
+
 	Columns []Column
 	Len     int // the number of rows
 
@@ -36,6 +38,14 @@ type Table struct {
 
 	Layout Layout // applies only to a workbook
 	ID     uint64 // distinguishes the worksheets of two tables with the same Name
+}
+
+// Letterhead is the letterhead that the table of a closed month has kept.
+type Letterhead struct {
+	Above, Address []string  // the lines above and below the school's name
+	Logo           string    // the tag of the logo; "" for none
+	Place          string    // the town in which the table is signed
+	Date           time.Time // the day on which it is signed
 }
 
 // Column is a column with its cells.

@@ -10,7 +10,8 @@
 //     lesson can serve as the arrival, but adds no late minutes.
 //   - A closed month keeps the working-time rules under which it was closed; see [attendance.JudgeInput.Edition].
 //   - Unless a correction discards it, every check-in appears on a sheet or falls between an arrival and a departure.
-//   - A sheet shows a revision only if it matches the revision's attendance codes and any stored minutes.
+//   - A sheet shows a revision only if it matches the revision's attendance codes and any stored minutes. It then
+//     prints the names, the signers and the letterhead that the revision has kept.
 //   - Only the principal's duty extends a teacher's permissions. A sheet that omits days for lack of permission shows
 //     no signatures.
 //

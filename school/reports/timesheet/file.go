@@ -23,6 +23,14 @@ func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang shee
 	t.Warning = recap.Warning(missing, lang)
 	t.Notes = []string{l.Text("sheet.staff.legend"), l.Text("sheet.staff.hours")}
 	t.Notes = append(t.Notes, Reservations(lang, r.Sheets...)...)
+	t.Notes = append(t.Notes, r.department.RevisionNotes(lang)...)
+
+	state := func(s Status) string {
+		if form != sheet.XLSX && !s.isDraft() && !s.IsPartial { // Programs read this wording.
+			return l.Text("sheet.csv.revision", s.Revision, s.Fingerprint)
+		}
+		return l.status(s)
+	}
 
 	t.Columns, t.Len = l.person(), len(l.rows)
 	add := func(columns ...sheet.Column) { t.Columns = append(t.Columns, columns...) }
@@ -37,7 +45,7 @@ func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang shee
 		l.sum("summed", l.label("worked_minutes"), func(t Totals) sheet.Cell { return l.number(float64(t.Worked)) }),
 		sheet.Column{Title: l.label("month"), Cell: sheet.Same(r.MonthName())},
 		l.text("name", l.label("groups"), func(r row) string { return strings.Join(r.person.Groups, ", ") }),
-		l.text("remarks", l.Text("recap.state"), func(r row) string { return l.status(r.person.Status) }),
+		l.text("remarks", l.Text("recap.state"), func(r row) string { return state(r.person.Status) }),
 		l.sum("summed", l.label("break"), func(t Totals) sheet.Cell { return l.number(float64(t.Break)) }),
 		l.sum("summed", l.label("doubtful"), func(t Totals) sheet.Cell { return l.number(float64(t.Doubtful)) }),
 		l.column("date", l.label("from"), func(row) sheet.Cell { return sheet.Date(r.Days.Since.Time()) }),

@@ -28,9 +28,10 @@ type Report struct {
 
 	Coverage attendance.Coverage // the part of the period in which any sheet's attendance counts
 
-	School           string
-	Zone             attendance.Zone
-	Heads, Principal []attendance.User // the signers: the heads of the department, and the principal
+	Zone          attendance.Zone
+	recap.Margins // its Teachers are the heads of the department
+
+	department recap.Sheet // the selected department's sheet of attendance codes
 }
 
 // Sheet is one person's timesheet.
@@ -42,6 +43,8 @@ type Sheet struct {
 	Status
 
 	Coverage attendance.Coverage
+
+	kept *recap.Margins // the letterhead and the signers of its revision; nil for those of the report
 }
 
 // Status describes whether a sheet equals a revision, the stored results of a closed month. Only the sheet of a whole
@@ -99,7 +102,8 @@ func ReadPart(
 ) (Report, error) {
 	r := reader{Scope: s.ToOverseeStaff(), Selection: sel, revisions: recap.NewRevisions(s.ReadTx)}
 	r.turnouts = s.Turnouts(sel.Days, s.Now())
-	report := Report{Selection: sel, School: s.Params().School, Zone: s.Params().Zone}
+	report := Report{Selection: sel, Zone: s.Params().Zone}
+	report.School = s.Params().School
 	people, err := r.peopleByName()
 	if err != nil {
 		return report, err
@@ -124,6 +128,7 @@ func ReadPart(
 			return Report{}, errTooLarge
 		}
 	}
+	names.Sort(report.Sheets, func(s Sheet) string { return s.Name }) // A revision may have kept another name.
 	if report.Principal, err = recap.SigningPrincipals(s.ReadTx, sel.Days.Until-1); err != nil || sel.GroupID == 0 {
 		return report, err
 	}
@@ -305,10 +310,11 @@ func (r reader) isInDoubt(f *attendance.JudgeInput, d Day) (bool, error) {
 	return !worked, err
 }
 
-// describeGroups sets the group names and the status of a sheet. A person may be in several groups, and each group
-// closes its month separately.
+// describeGroups sets the group names and the status of a sheet, and the names that its revision has kept. A person may
+// be in several groups, and each group closes its month separately.
 func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
 	var all []Status
+	var revisions []recap.Signed
 	for _, id := range slices.Sorted(maps.Keys(f.Groups)) {
 		isShown := func(d Day) bool { return len(d.Sessions) > 0 && f.InAny(d.Date, id) }
 		if (r.GroupID != 0 && id != r.GroupID) || !slices.ContainsFunc(s.Days, isShown) {
@@ -319,8 +325,11 @@ func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
 		if err := cmp.Or(errGroup, err); err != nil {
 			return err
 		}
+		if r.IsMonth() {
+			g.Name = cmp.Or(signed.Last.Name, g.Name)
+		}
 		s.Groups = append(s.Groups, g.Name)
-		all = append(all, statusAmong(signed, s, f))
+		all, revisions = append(all, statusAmong(signed, s, f)), append(revisions, signed)
 	}
 	if len(all) == 0 || s.IsPartial || !r.IsMonth() {
 		return nil
@@ -335,7 +344,13 @@ func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
 		s.Signed = nil
 	}
 	s.IsComputed = slices.ContainsFunc(all, func(one Status) bool { return one.IsComputed }) && s.Revision != 0
-	return nil
+	if s.isDraft() {
+		return nil
+	}
+
+	printed, err := r.revisions.AsPrinted(s.User, revisions[i])
+	s.User, s.kept = printed, revisions[i].Margins
+	return err
 }
 
 // statusAmong compares the results of a sheet with the last revision of a group's month.
@@ -365,7 +380,7 @@ func statusAmong(signed recap.Signed, s *Sheet, f attendance.JudgeInput) Status 
 	return status
 }
 
-// describeDepartment takes the name, the heads and the status from the department's attendance report in package recap.
+// describeDepartment takes the name, the margins and the status from the department's sheet in package recap.
 func (r reader) describeDepartment(ctx context.Context, report *Report) error {
 	sel := recap.Selection{GroupID: r.GroupID, Days: r.Days, View: recap.Days}
 	if !r.IsMonth() {
@@ -376,7 +391,11 @@ func (r reader) describeDepartment(ctx context.Context, report *Report) error {
 		return err
 	}
 	s := sheets[0]
-	report.Name, report.Heads, report.Revision = s.Name, s.Teachers, uint32(len(s.Revisions))
+	report.Name, report.Revision = s.Name, uint32(len(s.Revisions))
+	report.department = s
+	if !s.IsExtract {
+		report.Margins = s.Margins
+	}
 	report.IsPartial = report.IsPartial || s.IsPartial
 	if x, ok := s.Closing(); ok {
 		report.Fingerprint, report.Edition = x.Fingerprint(), x.Edition

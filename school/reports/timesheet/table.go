@@ -1,6 +1,7 @@
 package timesheet
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -272,11 +273,14 @@ func (l layout) signature(role string, users ...attendance.User) sheet.Signature
 // Table returns the sheet of one person.
 func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 	l := r.layoutOf([]Sheet{s}, s.Totals, DaysView, lang)
+	margins := cmp.Or(s.kept, &r.Margins)
 	t := sheet.Table{
-		Title: l.Text("sheet.staff.title"), Name: s.Name, Period: r.Period(lang), School: r.School,
+		Title: l.Text("sheet.staff.title"), Name: s.Name, Period: r.Period(lang),
+		School: margins.School, Letterhead: margins.Letterhead,
 		Status: l.status(s.Status), About: strings.Join(s.Groups, ", "), Len: len(l.rows),
-		Rules: recap.RulesNote(s.edition(), l),
-		Notes: []string{l.daysOf(s.Totals), l.Text("sheet.staff.hours")}, Signatures: r.signaturesOf(s, l),
+		Rules:      recap.RulesNote(s.edition(), l),
+		Notes:      []string{l.daysOf(s.Totals), l.Text("sheet.staff.hours")},
+		Signatures: signaturesOf(s, margins.Principal, l),
 	}
 	t.Coverage = recap.CoverageNote(s.coverage(s.Coverage), l)
 	if s.NIP != "" {
@@ -351,16 +355,16 @@ func (l layout) daysOf(t Totals) string {
 
 // signaturesOf returns the places to sign on a person's sheet: for the principal, and for the person. The sheet of the
 // only principal has just one place.
-func (r Report) signaturesOf(s Sheet, l layout) []sheet.Signature {
+func signaturesOf(s Sheet, principals []attendance.User, l layout) []sheet.Signature {
 	if s.IsPartial {
 		return nil
 	}
-	others := slices.DeleteFunc(slices.Clone(r.Principal), func(u attendance.User) bool {
+	others := slices.DeleteFunc(slices.Clone(principals), func(u attendance.User) bool {
 		// A principal who is named only on the letterhead has the id 0, and is recognised by name.
 		return u.ID == s.ID || (u.ID == 0 && u.Name == s.Name)
 	})
-	if len(others) == 0 && len(r.Principal) > 0 {
-		return []sheet.Signature{l.signature("sheet.principal", r.Principal...)}
+	if len(others) == 0 && len(principals) > 0 {
+		return []sheet.Signature{l.signature("sheet.principal", principals...)}
 	}
 	return []sheet.Signature{l.signature("sheet.principal", others...), l.signature("sheet.staff.person", s.User)}
 }
@@ -387,7 +391,8 @@ func (r Report) doubtfulNames() string {
 func (r Report) Summary(lang sheet.Language) sheet.Table {
 	l := r.layoutOf(r.Sheets, r.Totals, TotalsView, lang)
 	t := sheet.Table{
-		Title: l.Text("sheet.staff.summary"), Name: r.Name, Period: r.Period(lang), School: r.School,
+		Title: l.Text("sheet.staff.summary"), Name: r.Name, Period: r.Period(lang),
+		School: r.School, Letterhead: r.Letterhead,
 		Columns: slices.Concat([]sheet.Column{sheet.RowNumbers(lang)}, l.person(), l.sums(r.Totals.lastKind())),
 		Len:     len(l.rows), Rules: recap.RulesNote(r.edition(), l),
 		Notes: []string{l.Text("sheet.staff.legend"), l.Text("sheet.staff.hours")},
@@ -406,14 +411,15 @@ func (r Report) Summary(lang sheet.Language) sheet.Table {
 		t.Columns = append(t.Columns, l.remote())
 	}
 	t.Notes = append(t.Notes, Reservations(lang, r.Sheets...)...)
+	t.Notes = append(t.Notes, r.department.RevisionNotes(lang)...)
 	if r.GroupID != 0 || r.IsPartial {
 		t.Status = l.status(r.Status)
 	}
 	if !r.IsPartial {
 		t.Signatures = []sheet.Signature{l.signature("sheet.principal", r.Principal...)}
 	}
-	if !r.IsPartial && len(r.Heads) > 0 {
-		t.Signatures = append(t.Signatures, l.signature("sheet.staff.head", r.Heads...))
+	if !r.IsPartial && len(r.Teachers) > 0 {
+		t.Signatures = append(t.Signatures, l.signature("sheet.staff.head", r.Teachers...))
 	}
 	return t
 }

@@ -48,9 +48,14 @@ func (l Letterhead) Dial() string {
 // Names reports whether Principal refers to u: the NIPs are equal, or Principal contains u's name, perhaps among
 // academic titles.
 func (l Letterhead) Names(u attendance.User) bool {
-	digits := func(nip string) string { return strings.ReplaceAll(nip, " ", "") }
 	words := func(name string) string { return " " + names.Key(name) + " " }
-	return (l.NIP != "" && digits(l.NIP) == digits(u.NIP)) || strings.Contains(words(l.Principal), words(u.Name))
+	return l.HasNIPOf(u) || strings.Contains(words(l.Principal), words(u.Name))
+}
+
+// HasNIPOf reports whether NIP is the number of u.
+func (l Letterhead) HasNIPOf(u attendance.User) bool {
+	digits := func(nip string) string { return strings.ReplaceAll(nip, " ", "") }
+	return l.NIP != "" && digits(l.NIP) == digits(u.NIP)
 }
 
 var stored = items.Plain[Letterhead]("letterhead")

@@ -9,6 +9,7 @@ import (
 	"image/jpeg"
 	"image/png"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/internal/picture"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/site/items"
@@ -28,12 +29,16 @@ const maxLogoBytes = 160 << 10
 // printed logo of 25 mm needs 300 pixels.
 var logoSides = []int{384, 256, 192}
 
-var logo = items.Plain[[]byte]("logo")
+var logo = items.Plain[[]byte](attendance.LogoItem)
 
 // LogoTag returns a cache tag that changes with the logo, or "" if the school has no logo. It does not read the
 // picture. The tag depends on the name of the cluster's history, because version numbers can repeat after a restore.
-func LogoTag(tx *store.ReadTx) string {
-	version := tx.ItemVersion(logo.Name())
+func LogoTag(tx *store.ReadTx) string { return tagOf(tx, tx.ItemVersion(logo.Name())) }
+
+// LogoTagAt is like [LogoTag], for the logo of the closed month's revision that the event seq has stored.
+func LogoTagAt(tx *store.ReadTx, seq uint64) string { return tagOf(tx, tx.LogoVersionAt(seq)) }
+
+func tagOf(tx *store.ReadTx, version uint64) string {
 	if version == 0 {
 		return ""
 	}
@@ -49,10 +54,24 @@ func Logo(tx *store.ReadTx) (file []byte, media string, err error) {
 		return nil, "", err
 	case version == 0:
 		return nil, "", store.ErrNotFound
-	case picture.IsPNG(file):
-		return file, "image/png", nil
 	}
-	return file, "image/jpeg", nil
+	return file, mediaOf(file), nil
+}
+
+// FormerLogo returns a replaced logo that a closed month still prints, with its media type, or store.ErrNotFound.
+func FormerLogo(tx *store.ReadTx, tag string) (file []byte, media string, err error) {
+	item, err := tx.FormerLogo(func(version uint64) bool { return tagOf(tx, version) == tag })
+	if err != nil {
+		return nil, "", err
+	}
+	return item.Value, mediaOf(item.Value), nil
+}
+
+func mediaOf(file []byte) string {
+	if picture.IsPNG(file) {
+		return "image/png"
+	}
+	return "image/jpeg"
 }
 
 // converting admits one conversion at a time, because each may need much memory.
