@@ -55,8 +55,11 @@ func (s *Site) reissueCard(r *request, in *form, _ *ui.Reissue) (next, error) {
 		return nil, err
 	}
 	hadCard, err := people.ReissueCard(r.Context(), r.Caller, s.Auth.Rand, in.key, pupil)
-	if hadCard {
-		return done(reissuePath, "card_replaced").naming(details{user: pupil}), err
+	if err != nil {
+		return nil, err
 	}
-	return done(reissuePath, "cards_issued").naming(details{user: pupil}), err
+	if hadCard {
+		return done(reissuePath, "card_replaced").naming(details{user: pupil}), nil
+	}
+	return done(reissuePath, "cards_issued").naming(details{user: pupil}), nil
 }

@@ -93,7 +93,11 @@ func TestEveryColumnOfThePupilsSorts(t *testing.T) {
 	s.correctInNovember(5, 12, "sick")
 	s.correctInNovember(4, 11, "excused")
 	s.correctInNovember(3, 11, "absent")
-	const ani, budi, citra = "Ani X-1 2 0 0 1 0 96", "Budi X-1 3 0 1 0 0 96", "Citra X-2 0 2 0 0 0 92"
+	const (
+		ani   = "Ani X-1 2 0 0 1 0 96"
+		budi  = "Budi X-1 3 0 1 0 0 96"
+		citra = "Citra X-2 0 2 0 0 0 92"
+	)
 
 	for column, want := range map[string][]string{
 		"name": {ani, budi, citra}, "class": {ani, budi, citra}, "days late": {budi, ani, citra},

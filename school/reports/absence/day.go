@@ -117,8 +117,8 @@ func (d Day) notes(l sheet.Language) []string {
 		return []string{l.Text("absence.no_school")}
 	}
 
-	sick, excused, absent := d.Missed[attendance.Sick], d.Missed[attendance.Excused], d.Missed[attendance.Absent]
-	notes := []string{l.Text("absence.totals", sick, excused, absent, d.Known)}
+	notes := []string{l.Text("absence.totals",
+		d.Missed[attendance.Sick], d.Missed[attendance.Excused], d.Missed[attendance.Absent], d.Known)}
 	if unknown != "" {
 		notes = append(notes, l.Text("absence.unknown", unknown))
 	}

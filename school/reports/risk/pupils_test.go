@@ -286,10 +286,13 @@ func (s story) testSummons(t *testing.T) {
 		{"Kepala", "Gita", "X-2 [] " + signers},
 	} {
 		out, err := read(c.caller, c.pupil)
+		if err != nil {
+			t.Fatalf("%s for %s: %v", c.caller, c.pupil, err)
+		}
 		got := fmt.Sprintf("%s %v %s, %s, %s",
 			out.Class, out.Causes, out.Teacher.Name, out.Counsellor.Name, out.Principal.Name)
-		if err != nil || got != c.want || out.Meeting != today+1 {
-			t.Errorf("%s for %s: %s on %s, %v; want %s", c.caller, c.pupil, got, out.Meeting, err, c.want)
+		if got != c.want || out.Meeting != today+1 {
+			t.Errorf("%s for %s: %s on %s; want %s", c.caller, c.pupil, got, out.Meeting, c.want)
 		}
 	}
 	for _, c := range [][2]string{{"Wali 1", "Dewi"}, {"Wali 1", "Citra"}, {"Piket", "Ani"}, {"BK", "Piket"}} {

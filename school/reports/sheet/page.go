@@ -19,9 +19,10 @@ const (
 	paperWidth, paperHeight = 842, 595
 	pointsPerInch           = 72
 
-	sideMargin, topMargin, bottomMargin = 36, 29, 40
-	headerMargin                        = 18 // from the edge of the paper to the header or footer
-	headerHeight                        = 30 // two lines
+	sideMargin              = 36
+	topMargin, bottomMargin = 29, 40
+	headerMargin            = 18 // from the edge of the paper to the header or footer
+	headerHeight            = 30 // two lines
 )
 
 const (
