@@ -72,3 +72,11 @@ func TestPupilWhoIsPresentGetsASmallCheckInButton(t *testing.T) {
 	s.must(aniID, "POST /checkins", `{"type":"in"}`)
 	wantParts(t, s.page(aniID, "/"), small, `id="tap-in"`)
 }
+
+func TestNoTabRepeatsTheSearchForAPupil(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	for _, path := range []string{"/at-risk", "/weeks", "/pupils"} {
+		wantAbsent(t, s.page(adminID, path), `href="/pupils"`)
+	}
+}
