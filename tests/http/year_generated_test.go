@@ -78,6 +78,14 @@ func (o *office) goTo(day attendance.Day) {
 }
 
 func (o *office) liveYear(hasIncidents bool) {
+	o.liveUntil(wholeYear.Until, hasIncidents)
+	o.checkMonths(wholeYear.Since)
+	o.checkReportCards(attendance.DayRange{Since: wholeYear.Since, Until: in2027(7, 1)})
+	o.checkReportCards(attendance.DayRange{Since: in2027(7, 1), Until: wholeYear.Until})
+}
+
+// liveUntil lives the year up to some day before end.
+func (o *office) liveUntil(end attendance.Day, hasIncidents bool) {
 	incidents := []func(*trueYear, attendance.Day){
 		o.addJoiner, o.addJoiner, o.moveChild, o.moveChild, o.reportLeaver, o.removeFromClass, o.importAgain,
 	}
@@ -87,7 +95,7 @@ func (o *office) liveYear(hasIncidents bool) {
 		entered += attendance.Day(o.IntN(70))
 	}
 
-	for day := o.today + 3; day < wholeYear.Until; day += attendance.Day(1 + o.IntN(18)) {
+	for day := o.today + 3; day < end; day += attendance.Day(1 + o.IntN(18)) {
 		o.goTo(day)
 		o.closeFinishedMonths()
 		if day >= entered {
@@ -99,10 +107,6 @@ func (o *office) liveYear(hasIncidents bool) {
 			o.checkMonths(max(day-60, wholeYear.Since))
 		}
 	}
-
-	o.checkMonths(wholeYear.Since)
-	o.checkReportCards(attendance.DayRange{Since: wholeYear.Since, Until: in2027(7, 1)})
-	o.checkReportCards(attendance.DayRange{Since: in2027(7, 1), Until: wholeYear.Until})
 }
 
 // closeFinishedMonths closes each month after its last school day, which may be before its end.

@@ -41,6 +41,8 @@ var All = []Suite{
 		checks("school/people school/imports school/reports/recap school/site/checklist httpapi/pages"),
 	long("class-lists", "./tests/http", "TestClassListsOfGeneratedYears").
 		checks("school/classlist school/people school/imports/roster school/reports/recap"),
+	long("figures", "./tests/http", "TestReportsOfGeneratedYearsAgree").
+		checks("school/reports/recap school/reports/absence school/reports/monthend school/reports/risk"),
 	long("mistakes", "./tests/http", "TestUndoneMistakesLeaveNoTrace").checks("school/undo fsm store"),
 	long("month", "./tests/system", "TestSchoolWithoutAGateLivesAMonthByTheGuide").
 		checks("ui/src school/register school/reports/monthend httpapi/pages ui/templates"),
