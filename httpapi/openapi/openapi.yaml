@@ -6970,7 +6970,7 @@ components:
       properties: *riskLimits
     RiskPupil:
       type: object
-      required: [user_id, name, group_id, group_name, left, reasons, totals, earlier_totals, streak, running_streak,
+      required: [user_id, name, group_id, group_name, left, reasons, totals, report_card, streak, running_streak,
         trend, weeks]
       properties:
         user_id: {type: integer, examples: [7], description: 'Id of the pupil.'}
@@ -6985,14 +6985,10 @@ components:
           type: array
           items: {type: string, enum: [absent, streak, missed, late, trend]}
           description: Limits that the pupil has reached.
-        totals:
-          $ref: '#/components/schemas/DayTotals'
-          description: >-
-            Number of days with each attendance code. Only sick, excused and absent include the days of earlier_totals.
-        earlier_totals:
-          type: array
-          items: {$ref: '#/components/schemas/IncludedTotals'}
-          description: The totals from a paper register that the period includes.
+        totals: {$ref: '#/components/schemas/DayTotals', description: Number of days with each attendance code.}
+        report_card:
+          $ref: '#/components/schemas/ReportCard'
+          description: The missed days with the totals from a paper register. The limit absent_days applies to these.
         streak: {type: integer, examples: [4], description: Longest run of consecutive school days absent.}
         running_streak:
           type: integer

@@ -35,8 +35,8 @@ func readsByName(q *input.Query, view recap.View) bool {
 func uiDigest(s recap.Sheet, byName bool, lang ui.Lang) *ui.Digest {
 	rows, otherOrder := slices.Clone(s.Rows), sortByMissed
 	if !byName {
-		// Sort by the share of missed days, in millionths to avoid ties. A report card sorts by their number.
-		missed := func(row recap.Row) int { return row.Rated.Rate(1_000_000) }
+		// Sort by the share of missed days. A report card sorts by their number.
+		missed := recap.Row.Rank
 		if s.View == recap.ReportCard {
 			missed = func(row recap.Row) int { return int(row.Totals.Absences()) }
 		}

@@ -1,9 +1,9 @@
 package pages
 
 import (
+	"cmp"
 	"errors"
 
-	"cmp"
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/input"

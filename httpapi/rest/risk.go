@@ -51,18 +51,18 @@ type atRiskJSON struct {
 // riskPupilJSON is one pupil. Streak is her longest run of absent school days, and RunningStreak the run that still
 // goes on, or 0.
 type riskPupilJSON struct {
-	UserID        uint64        `json:"user_id"`
-	Name          string        `json:"name"`
-	GroupID       uint64        `json:"group_id"`
-	GroupName     string        `json:"group_name"`
-	Left          bool          `json:"left"`
-	Reasons       []risk.Reason `json:"reasons"`
-	Totals        totalsJSON    `json:"totals"`
-	Earlier       []earlierJSON `json:"earlier_totals"`
-	Streak        int           `json:"streak"`
-	RunningStreak int           `json:"running_streak"`
-	Trend         *trendJSON    `json:"trend"`
-	Weeks         []weekJSON    `json:"weeks"`
+	UserID        uint64          `json:"user_id"`
+	Name          string          `json:"name"`
+	GroupID       uint64          `json:"group_id"`
+	GroupName     string          `json:"group_name"`
+	Left          bool            `json:"left"`
+	Reasons       []risk.Reason   `json:"reasons"`
+	Totals        totalsJSON      `json:"totals"`
+	ReportCard    *reportCardJSON `json:"report_card"`
+	Streak        int             `json:"streak"`
+	RunningStreak int             `json:"running_streak"`
+	Trend         *trendJSON      `json:"trend"`
+	Weeks         []weekJSON      `json:"weeks"`
 }
 
 type trendJSON struct {
@@ -87,13 +87,10 @@ func jsonWeeks(v *risk.Survey, weeks []risk.Week) []weekJSON {
 func jsonRiskPupil(v *risk.Survey, p *risk.Pupil) riskPupilJSON {
 	out := riskPupilJSON{
 		UserID: p.ID, Name: p.Name, GroupID: p.Class.ID, GroupName: p.Class.Name, Left: p.Left,
-		Reasons: append([]risk.Reason{}, p.Reasons...), Totals: jsonTotals(p.Rated), Earlier: jsonEarlier(p.Earlier),
-		Streak: p.Streak, RunningStreak: p.Running, Weeks: jsonWeeks(v, p.Weeks),
+		Reasons: append([]risk.Reason{}, p.Reasons...), Totals: jsonTotals(p.Rated),
+		ReportCard: jsonReportCard(p.CardRow()), Streak: p.Streak, RunningStreak: p.Running,
+		Weeks: jsonWeeks(v, p.Weeks),
 	}
-	// The days from a paper register count as sick, excused and absent, but in no other number.
-	all := jsonTotals(p.Totals)
-	out.Totals.Sick, out.Totals.Excused = all.Sick, all.Excused
-	out.Totals.Absent = all.Absent
 	if p.Trend.Known {
 		out.Trend = &trendJSON{p.Trend.Earlier, p.Trend.Recent, p.Trend.Points()}
 	}

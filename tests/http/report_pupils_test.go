@@ -83,6 +83,7 @@ func TestPupilsWhoWereLateThreeTimesArePrintedAlone(t *testing.T) {
 	// Another class or period keeps the selected rows.
 	s.wantPupilRows(adminID, s.addressBehind(adminID, path, "Semester 1, 2026/2027"), budi)
 	s.wantPupilRows(adminID, s.addressBehind(adminID, path, ">X-2<"))
+	s.wantPupilRows(adminID, "/at-risk?sort=late&at_least=3", budi)
 	s.wantPage(s.get(adminID, "/at-risk?sort=name&at_least=3"), http.StatusBadRequest)
 }
 
@@ -145,8 +146,9 @@ func TestPaperTotalsCountTowardsTheLimits(t *testing.T) {
 	s.wantWords(adminID, "/at-risk", notes...)
 	wantParts(t, s.workbookWords(adminID, "/at-risk/excel?sort=name"), append(notes, "Citra X-2 0 0 0 5 0 100")...)
 	s.wantWords(adminID, "/dashboard", "1 pupil")
-	wantParts(t, string(s.must(adminID, "GET /at-risk", "").body), `"reasons":["absent"]`, `"absent":5,`,
-		`"school_days":25,"percent":0,`, `"earlier_totals":[{"first":"2026-07-01","last":"2026-10-31",`)
+	wantParts(t, string(s.must(adminID, "GET /at-risk", "").body), `"reasons":["absent"]`,
+		`"absent":0,"unknown":0,"school_days":25,"percent":0,`, `"report_card":{"sick":0,"excused":0,"absent":5,`,
+		`"earlier_totals":[{"first":"2026-07-01","last":"2026-10-31",`)
 	s.wantWords(adminID, "/people/5/summons", "from 1 July 2026", "Absent 5", "Absent on days in the paper register: 5")
 
 	// The totals cannot be split, so a shorter period omits them, and says so.

@@ -104,6 +104,17 @@ func (s Sheet) LaterNote(l sheet.Language) string {
 	return strings.TrimSpace(s.newcomersNote(l) + " " + s.gapsNote(l))
 }
 
+// maxNamed is the number of people that a footnote lists by name. It exceeds the size of a class.
+const maxNamed = 50
+
+// nameList returns the names for a footnote, or their number if they would fill pages.
+func (s Sheet) nameList(names []string, l sheet.Language) string {
+	if len(names) > maxNamed && !s.isOld {
+		return l.Text("coverage.count", len(names))
+	}
+	return strings.Join(names, ", ")
+}
+
 // newcomersNote names the people whose coverage starts later than the sheet's. It omits a pupil who has since moved to
 // another class, because the sheet of that class names her.
 func (s Sheet) newcomersNote(l sheet.Language) string {
@@ -119,7 +130,7 @@ func (s Sheet) newcomersNote(l sheet.Language) string {
 
 	var days []string
 	for _, day := range slices.Sorted(maps.Keys(names)) {
-		days = append(days, l.Text("coverage.people", strings.Join(names[day], ", "), l.Date(day.Time())))
+		days = append(days, l.Text("coverage.people", s.nameList(names[day], l), l.Date(day.Time())))
 	}
 	return l.Text("coverage.later", strings.Join(days, "; "))
 }
@@ -141,7 +152,7 @@ func (s Sheet) gapsNote(l sheet.Language) string {
 		if gap.Len() == 1 {
 			days = l.Date(gap.Since.Time())
 		}
-		all = append(all, l.Text("coverage.gap", strings.Join(names[gap], ", "), days))
+		all = append(all, l.Text("coverage.gap", s.nameList(names[gap], l), days))
 	}
 	return strings.Join(all, " ")
 }

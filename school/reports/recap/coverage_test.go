@@ -145,3 +145,17 @@ func TestSheetSignedInAnEarlierReleaseKeepsItsHeading(t *testing.T) {
 		t.Errorf("revision %d has the sentence %q and the coverage %v", sheet.Revision, got, sheet.Coverage)
 	}
 }
+
+func TestFootnoteCountsMorePeopleThanAClassHas(t *testing.T) {
+	s, l := newClass(t), english(t)
+	var newcomers []uint64
+	for range 51 {
+		newcomers = append(newcomers, s.AddUser("Baru", attendance.Student))
+	}
+	s.Do(attendance.Join{GroupID: class, Users: newcomers, DayRange: (attended + 3).Onwards()})
+
+	const want = "Counted from a later day: 51 people (26 Nov 2026)."
+	if got := readSheet(s, class, recap.Totals).LaterNote(l); got != want {
+		t.Errorf("the note is %q, want %q", got, want)
+	}
+}

@@ -109,7 +109,7 @@ func (s Sheet) EarlierNote(l sheet.Language) string {
 	var all []string
 	for _, last := range slices.Sorted(maps.Keys(pupils)) {
 		if names := pupils[last]; 2*len(names) <= len(s.Rows) {
-			all = append(all, l.Text("earlier.included_for", l.Date(last.Time()), strings.Join(names, ", ")))
+			all = append(all, l.Text("earlier.included_for", l.Date(last.Time()), s.nameList(names, l)))
 		} else {
 			all = append(all, l.Text("earlier.included", l.Date(last.Time())))
 		}
@@ -127,10 +127,11 @@ func (s Sheet) omitsEarlier() bool {
 	return slices.ContainsFunc(s.Rows, func(row Row) bool { return row.omitsEarlier })
 }
 
-// earlierColumns returns the columns that a CSV file adds for earlier totals: the last day that they cover, and the
-// sums that the printed sheet shows.
-func (s Sheet) earlierColumns(l sheet.Language) []sheet.Column {
-	all := []sheet.Column{{Title: l.Text("earlier.column.last"), Cell: func(i int) sheet.Cell {
+// EarlierColumns returns the columns that a file for API clients adds for earlier totals: the last day that they
+// cover, and the sums that the printed sheet shows.
+func (s Sheet) EarlierColumns(l sheet.Language) []sheet.Column {
+	const width = 30
+	all := []sheet.Column{{Title: l.Text("earlier.column.last"), Width: width, Cell: func(i int) sheet.Cell {
 		earlier := s.Rows[i].Earlier
 		if len(earlier) == 0 {
 			return sheet.Text("")
@@ -139,8 +140,8 @@ func (s Sheet) earlierColumns(l sheet.Language) []sheet.Column {
 	}}}
 	for _, code := range []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent} {
 		all = append(all, sheet.Column{
-			Title: l.Text("earlier.column.sum", l.Text("code."+code.String())),
-			Cell:  func(i int) sheet.Cell { return sheet.Decimal(l, s.Rows[i].Totals[code].Days()) },
+			Title: l.Text("earlier.column.sum", l.Text("code."+code.String())), Width: width,
+			Cell: func(i int) sheet.Cell { return sheet.Decimal(l, s.Rows[i].Totals[code].Days()) },
 		})
 	}
 	return all

@@ -25,7 +25,7 @@ func (r Report) Tables(sheets []Sheet, missing incomplete.Reasons, l sheet.Langu
 	})
 	tables := make([]sheet.Table, len(sheets))
 	for i, s := range sheets {
-		isCSV, shown := r.Form() != sheet.XLSX, s
+		isCSV, shown := r.Form() != sheet.XLSX, s.asDownloaded()
 		if isCSV {
 			shown = s.Recorded()
 		}
@@ -41,7 +41,7 @@ func (r Report) Tables(sheets []Sheet, missing incomplete.Reasons, l sheet.Langu
 			})
 		}
 		if isCSV && hasEarlier {
-			t.Columns = append(t.Columns, s.earlierColumns(l)...)
+			t.Columns = append(t.Columns, s.EarlierColumns(l)...)
 		}
 		tables[i] = t
 	}

@@ -6,7 +6,8 @@ import "slices"
 // [Tally]. A month that was closed under an earlier edition is called old, and its tables stay as they were signed:
 //
 //   - A percentage without any known day is 0.
-//   - A name has no mark for a pupil who left the group.
+//   - A name has no mark for a pupil who left the group, and in a workbook no label for a namesake.
+//   - A footnote names any number of people.
 //   - The summary has whole percentages, and counts the days of a pupil in two classes twice.
 const tallyEdition = 20
 
@@ -35,6 +36,18 @@ func oldTally(classes []Sheet) (t Tally) {
 		t.Add(class.Tally)
 	}
 	return t
+}
+
+// asDownloaded returns the sheet as a workbook shows it. It differs only in an old month.
+func (s Sheet) asDownloaded() Sheet {
+	if !s.isOld {
+		return s
+	}
+	s.Rows = slices.Clone(s.Rows)
+	for i := range s.Rows {
+		s.Rows[i].Label = ""
+	}
+	return s
 }
 
 // AsSigned returns the summary that is printed at the end of a month. It differs only in an old month, in which that

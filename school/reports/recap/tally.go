@@ -75,6 +75,16 @@ func (t Tally) Attended(per int) (share int, isKnown bool) {
 	return AttendedShare(t.Rated, per), t.Rated.SchoolDays() > 0
 }
 
+// Rank returns a sort key that grows with the share of missed days. Without a known day it is -1, so that such a pupil
+// is never among those without absences.
+func (t Tally) Rank() int {
+	share, isKnown := t.Absent(1_000_000) // Millionths separate shares with the same percentage.
+	if !isKnown {
+		return -1
+	}
+	return share
+}
+
 // ReadEarlier returns a pupil's totals from a paper register that a period includes, sorted by date. Totals cannot be
 // split by day, so a period includes them only if it contains all their days. A period of exactly one calendar month
 // includes none, because every report of a month equals the sheet that is signed for it. omits reports whether other

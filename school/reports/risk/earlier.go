@@ -26,3 +26,20 @@ func (m member) withEarlier(period attendance.DayRange) (_ member, err error) {
 	}
 	return m, nil
 }
+
+// CardRow returns the pupil's row on a report card, without the attendance codes of its days.
+func (p *Pupil) CardRow() recap.Row {
+	user := attendance.User{ID: p.ID, Name: p.Name}
+	return recap.Row{User: user, Tally: p.Tally, Earlier: p.Earlier, Coverage: p.coverage, Gaps: p.gaps}
+}
+
+// reportCard returns some pupils as a report card, which says which days their totals cover.
+func (v *Survey) reportCard(pupils []*Pupil) recap.Sheet {
+	card := recap.Sheet{Coverage: v.Coverage, Rows: make([]recap.Row, len(pupils))}
+	card.Days, card.View = v.Days, recap.ReportCard
+	for i, p := range pupils {
+		card.Rows[i] = p.CardRow()
+		card.Add(p.Tally)
+	}
+	return card
+}

@@ -66,8 +66,8 @@ func (l *List) Filename(form sheet.Form) string {
 	return name + "." + form.Extension()
 }
 
-// File returns the API's file, with one row for each pupil. While check-ins may be missing, each row ends with
-// the warning. Programs read the file, so a new column comes last.
+// File returns the API's file, with one row for each pupil. While check-ins may be missing, each row has the warning.
+// Programs read the file, so a new column comes last, and totals from a paper register get columns of their own.
 func (l *List) File(lang sheet.Language) sheet.Table {
 	t := sheet.Table{Len: len(l.Pupils), Coverage: recap.CoverageNote(l.Coverage, lang)}
 	add := func(title string, width int, cell func(*Pupil) sheet.Cell) {
@@ -88,7 +88,7 @@ func (l *List) File(lang sheet.Language) sheet.Table {
 	text("sheet.column.name", 32, func(p *Pupil) string { return p.Name })
 	text("sheet.column.group", 12, func(p *Pupil) string { return p.Class.Name })
 	for _, code := range []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent, attendance.Late} {
-		number(lang.Letter(code.String()), func(p *Pupil) float64 { return p.Totals[code].Days() })
+		number(lang.Letter(code.String()), func(p *Pupil) float64 { return p.Rated[code].Days() })
 	}
 	number(lang.Text("riskfigure.days"), func(p *Pupil) float64 { return p.Rated.SchoolDays().Days() })
 	percent := lang.Text("riskfigure.percent")
@@ -104,6 +104,10 @@ func (l *List) File(lang sheet.Language) sheet.Table {
 	}
 	if warning := recap.Warning(l.Incomplete, lang); warning != "" {
 		text("sheet.column.warning", 60, func(*Pupil) string { return warning })
+	}
+	card := l.reportCard(l.Pupils)
+	if card.HasEarlierTotals() {
+		t.Columns = append(t.Columns, card.EarlierColumns(lang)...)
 	}
 	return t
 }

@@ -132,11 +132,7 @@ func (o Order) figure(p *Pupil) int {
 	case ByMissed:
 		return p.rule.counted(p.Rated).Rate(millionths)
 	case ByPresent:
-		missed, isKnown := p.Absent(millionths)
-		if !isKnown {
-			return -1
-		}
-		return missed
+		return p.Rank()
 	case ByStreak:
 		return p.Streak
 	case ByTrend:

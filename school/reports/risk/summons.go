@@ -97,7 +97,7 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 
 	// Total the days from the first on which attendance counts to that last day.
 	out.Pupil = m.User
-	m, err = m.withEarlier(out.Days)
+	m, err = m.withEarlier(openEnded(out.Days, today))
 	if err != nil {
 		return out, err
 	}
@@ -118,6 +118,15 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 		return out, err
 	}
 	return out, cmp.Or(out.readClass(view, classes, last), out.readGuardians(view), out.readSigners(view))
+}
+
+// openEnded extends a period that ends today to the end of the semester. A summons names the present semester by its
+// days up to today. On 31 January those are a calendar month, which would include no totals from a paper register.
+func openEnded(days attendance.DayRange, today attendance.Day) attendance.DayRange {
+	if days.Until == today+1 {
+		days.Until = recap.Semester(today).Until
+	}
+	return days
 }
 
 // cause finds the member's days with an attendance code.

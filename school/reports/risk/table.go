@@ -47,7 +47,7 @@ func readRows(q *input.Query) Rows {
 	if q.Flag("never_missing") {
 		rows.Filter = NeverMissing
 	}
-	if q.Flag("all") {
+	if q.Flag("all") || rows.AtLeast > 0 { // The title of a threshold names no other filter.
 		rows.Filter = AllPupils
 	}
 	return rows

@@ -48,7 +48,7 @@ func (t *Table) Columns() []Order {
 
 // Sheet returns the table in a language.
 func (t *Table) Sheet(l sheet.Language) sheet.Table {
-	card := t.reportCard()
+	card := t.reportCard(t.Pupils)
 	s := sheet.Table{
 		Title: t.Title(l), Name: t.ClassName(l), Period: recap.Selection{Days: t.Days}.Heading(l),
 		School: t.Params.School, Len: len(t.Pupils), Layout: sheet.Paper, ID: t.GroupID,
@@ -70,18 +70,6 @@ func (t *Table) Sheet(l sheet.Language) sheet.Table {
 	}
 	s.Notes = slices.DeleteFunc(s.Notes, func(note string) bool { return note == "" })
 	return s
-}
-
-// reportCard returns the rows as a report card, which words the footnotes about the days that the totals cover.
-func (t *Table) reportCard() recap.Sheet {
-	card := recap.Sheet{Coverage: t.Coverage, Rows: make([]recap.Row, len(t.Pupils))}
-	card.Days, card.View = t.Days, recap.ReportCard
-	for i, p := range t.Pupils {
-		card.Rows[i] = recap.Row{Earlier: p.Earlier, Coverage: p.coverage, Gaps: p.gaps}
-		card.Rows[i].Name = p.Name
-		card.Add(p.Tally)
-	}
-	return card
 }
 
 // column returns the column that an order sorts.
