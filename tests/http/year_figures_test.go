@@ -3,6 +3,7 @@ package http_test
 import (
 	"crypto/sha256"
 	"fmt"
+	"html"
 	"maps"
 	"math"
 	"math/rand/v2"
@@ -45,6 +46,7 @@ func TestReportsOfGeneratedYearsAgree(t *testing.T) {
 			for _, semester := range c.semesters() {
 				c.compareSemesterSheets(semester)
 				c.comparePeriod(semester)
+				c.compareSummonses(semester)
 				c.comparePeriod(attendance.DayRange{Since: semester.Since, Until: semester.Since + 25})
 			}
 			first := in2027(1, 5) + attendance.Day(c.IntN(int(c.today-in2027(1, 20))))
@@ -95,25 +97,37 @@ func (f figures) cells(decimals int) map[string]string {
 	return cells
 }
 
-// wantCells compares the figures in a row of a table. head contains the titles of the columns.
-func (c *counted) wantCells(where string, head, row []string, want map[string]string) {
+// These are the titles of the columns that each kind of table must have.
+var (
+	cardColumns   = []string{"Sick", "Excused", "Absent", "?"}
+	monthColumns  = []string{"S", "I", "A", "H", "T", "% absent"}
+	totalsColumns = []string{"S", "I", "A", "H", "T", "% absent", "?"}
+	personColumns = []string{"S", "I", "A", "H", "T", "?"}
+	pupilColumns  = []string{"T", "S", "I", "A", "?", "% present"}
+)
+
+// wantCells compares the figures in a row of a table. head contains the titles of its columns, which must include
+// required. A table may omit the column of unknown days if it has none.
+func (c *counted) wantCells(where string, head, row []string, want map[string]string, required []string) {
 	c.t.Helper()
-	compared := 0
-	for i, title := range head {
-		if text, isFigure := want[title]; isFigure {
-			compared++
-			if row[i] != text {
-				c.t.Errorf("%s: %s is %q in %q, want %q", where, title, row[i], row, text)
-			}
+	for _, title := range required {
+		isOptional := (title == "?" || title == "Days not taken") && want[title] == "0"
+		if !isOptional && !slices.Contains(head, title) {
+			c.t.Errorf("%s: the columns %q lack %q", where, head, title)
 		}
 	}
-	if compared < 3 {
-		c.t.Errorf("%s: the columns %q lack the missed days", where, head)
+	for i, title := range head {
+		text, isFigure := want[title]
+		if isFigure && row[i] != text {
+			c.t.Errorf("%s: %s is %q in %q, want %q", where, title, row[i], row, text)
+		}
 	}
 }
 
 // wantTable compares a table that has a row for each name, and a last row with their sum.
-func (c *counted) wantTable(where string, table [][]string, rows map[string]figures, sum figures, decimals int) {
+func (c *counted) wantTable(
+	where string, table [][]string, rows map[string]figures, sum figures, decimals int, required []string,
+) {
 	c.t.Helper()
 	head := table[0]
 	column := slices.IndexFunc(head, func(title string) bool { return title == "Name" || title == "Class" })
@@ -121,12 +135,12 @@ func (c *counted) wantTable(where string, table [][]string, rows map[string]figu
 	for _, row := range table[1 : len(table)-1] {
 		name, _, _ := strings.Cut(row[column], " (")
 		listed = append(listed, name)
-		c.wantCells(where, head, row, rows[name].cells(decimals))
+		c.wantCells(where, head, row, rows[name].cells(decimals), required)
 	}
 	if want := slices.Sorted(maps.Keys(rows)); !slices.Equal(listed, want) {
 		c.t.Errorf("%s lists %q, want %q", where, listed, want)
 	}
-	c.wantCells(where, head, table[len(table)-1], sum.cells(decimals))
+	c.wantCells(where, head, table[len(table)-1], sum.cells(decimals), required)
 }
 
 // wantTotals compares the totals of the API, which count only attendance codes.
@@ -191,7 +205,7 @@ func (c *counted) firstTable(path, download string) [][]string {
 func (c *counted) compareMonths() {
 	for month := wholeYear.Since.Month(); month.Since <= c.today; month = month.Until.Month() {
 		c.comparePeriod(month)
-		c.compareSheets("view=days&month="+monthName(month), month)
+		c.compareSheets("view=days&month="+monthName(month), month, monthColumns)
 		path := "/month-end/" + monthName(month)
 		c.compareSummary(c.firstTable(path+"/sheets", path+"/excel?lang=en"), month)
 		c.wantWords(adminID, path, c.ofSchool(month).recorded.attended(0)+"% attended")
@@ -200,8 +214,8 @@ func (c *counted) compareMonths() {
 
 func (c *counted) comparePeriod(period attendance.DayRange) {
 	dates := datesQuery(period)
-	c.compareSheets("view=totals&"+dates, period)
-	c.compareSheets("view=report_card&"+dates, period)
+	c.compareSheets("view=totals&"+dates, period, totalsColumns)
+	c.compareSheets("view=report_card&"+dates, period, cardColumns)
 	c.compareSummary(c.firstTable("/recap/summary?"+dates, "/recap/summary/excel?lang=en&"+dates), period)
 	c.wantWords(adminID, "/recap?view=totals&"+dates, c.ofSchool(period).recorded.attended(0)+"% attended")
 	c.compareWeeks(period)
@@ -209,7 +223,7 @@ func (c *counted) comparePeriod(period attendance.DayRange) {
 }
 
 // compareSheets compares the sheet of each class in one view.
-func (c *counted) compareSheets(view string, period attendance.DayRange) {
+func (c *counted) compareSheets(view string, period attendance.DayRange, required []string) {
 	for class, id := range c.classIDs {
 		rows, sum := c.rowsOf(class, period, strings.Contains(view, "report_card"))
 		if len(rows) == 0 {
@@ -218,20 +232,24 @@ func (c *counted) compareSheets(view string, period attendance.DayRange) {
 		query := fmt.Sprintf("%s&group_id=%d", view, id)
 		path := "/recap?" + query
 		table := c.firstTable(path, "/api/v1"+path+"&format=xlsx&lang=en")
-		c.wantTable(path, table, rows, sum, 0)
+		c.wantTable(path, table, rows, sum, 0, required)
 
 		s := c.sheet(query)
 		c.wantTotals("GET "+path, s.Totals, sum.recorded)
 		for _, row := range s.Rows {
 			c.wantTotals("GET "+path+": "+row.Name, row.Totals, rows[row.Name].recorded)
 		}
-		c.compareCSV(path, table, rows)
+		c.compareCSV(path, table, rows, required)
 	}
 }
 
 // compareCSV compares a CSV file with the table on the screen. Its usual columns count only attendance codes, and the
 // paper register and the marks of names have columns of their own.
-func (c *counted) compareCSV(path string, screen [][]string, rows map[string]figures) {
+func (c *counted) compareCSV(path string, screen [][]string, rows map[string]figures, columns []string) {
+	var required []string
+	for _, title := range columns {
+		required = append(required, strings.NewReplacer("% absent", "%", "?", "Days not taken").Replace(title))
+	}
 	lines := c.csvOf("GET " + path)
 	if len(lines) != len(screen)-1 {
 		c.t.Fatalf("%s has %d lines as CSV, and %d on the screen", path, len(lines), len(screen))
@@ -249,7 +267,7 @@ func (c *counted) compareCSV(path string, screen [][]string, rows map[string]fig
 		if !maps.Equal(shown, recorded) && !slices.Contains(head, "Paper register until") {
 			c.t.Errorf("%s as CSV lacks the paper register of %s", path, name)
 		}
-		c.wantCells(path+" as CSV", head, line, want)
+		c.wantCells(path+" as CSV", head, line, want, required)
 
 		if remarks := slices.Index(head, "Remarks"); remarks >= 0 && line[remarks] != "" {
 			name += " (" + line[remarks] + ")"
@@ -267,7 +285,7 @@ func (c *counted) compareSummary(table [][]string, period attendance.DayRange) {
 			classes[class] = sum
 		}
 	}
-	c.wantTable("the summary "+datesQuery(period), table, classes, c.ofSchool(period), 2)
+	c.wantTable("the summary "+datesQuery(period), table, classes, c.ofSchool(period), 2, totalsColumns)
 
 	pupils := 0
 	for name := range c.days {
@@ -285,7 +303,8 @@ func (c *counted) compareSemesterSheets(semester attendance.DayRange) {
 		}
 		path, date := fmt.Sprintf("/people/%d/semester", id), "?lang=en&date="+semester.Since.String()
 		table := c.firstTable(path+date, path+"/excel"+date)
-		c.wantCells(name+"'s semester", table[0], table[len(table)-1], c.ofChild(name, semester).cells(0))
+		want := c.ofChild(name, semester).cells(0)
+		c.wantCells(name+"'s semester", table[0], table[len(table)-1], want, personColumns)
 	}
 }
 
@@ -325,12 +344,18 @@ func (c *counted) compareWeeks(period attendance.DayRange) {
 // comparePupils compares the table of all pupils, and the API's list. Its missed days include the paper register.
 func (c *counted) comparePupils(period attendance.DayRange) {
 	query := "?all=true&" + datesQuery(period)
-	var got struct{ Items []sheetRow }
+	var got struct {
+		Items []struct {
+			sheetRow
+			Card struct{ Sick, Excused, Absent float64 } `json:"report_card"`
+		}
+	}
 	c.decode(adminID, "GET /at-risk"+query, &got)
 	for _, pupil := range got.Items {
 		want := c.ofChild(pupil.Name, period)
-		for _, code := range []string{"sick", "excused", "absent"} {
-			pupil.Totals[code] -= want.shown[code] - want.recorded[code]
+		card, shown := pupil.Card, want.shown
+		if card.Sick != shown["sick"] || card.Excused != shown["excused"] || card.Absent != shown["absent"] {
+			c.t.Errorf("GET /at-risk%s: the report card of %s is %v, want %v", query, pupil.Name, card, shown)
 		}
 		c.wantTotals("GET /at-risk"+query+": "+pupil.Name, pupil.Totals, want.recorded)
 	}
@@ -341,7 +366,7 @@ func (c *counted) comparePupils(period attendance.DayRange) {
 		f := c.ofChild(row[0], period)
 		want := f.cells(0)
 		want["% present"] = f.recorded.attended(0)
-		c.wantCells("/at-risk"+query, table[0], row, want)
+		c.wantCells("/at-risk"+query, table[0], row, want, pupilColumns)
 		listed[row[0]] = true
 	}
 	for name := range c.days {
@@ -351,6 +376,24 @@ func (c *counted) comparePupils(period attendance.DayRange) {
 	}
 	if len(got.Items) != len(listed) {
 		c.t.Errorf("/at-risk%s has %d pupils, and the API %d", query, len(listed), len(got.Items))
+	}
+}
+
+var summonsLinks = regexp.MustCompile(`href="(/people/\d+/summons\?[^"]*)" aria-label="Summons: ([^"]*)"`)
+
+// compareSummonses compares each letter that the table of pupils links.
+func (c *counted) compareSummonses(period attendance.DayRange) {
+	links := summonsLinks.FindAllStringSubmatch(c.page(adminID, "/at-risk?"+datesQuery(period)), -1)
+	if len(links) == 0 {
+		c.t.Errorf("the table %s links no summons", datesQuery(period))
+	}
+	for _, link := range links {
+		path, n := html.UnescapeString(link[1]), c.ofChild(html.UnescapeString(link[2]), period).shown
+		if strings.Contains(c.page(adminID, path), `id="day-off"`) { // The pupil has left after the period.
+			continue
+		}
+		c.wantWords(adminID, path,
+			fmt.Sprintf("Sick %v; Excused %v; Absent %v; Late %v ", n["sick"], n["excused"], n["absent"], n["late"]))
 	}
 }
 
