@@ -63,6 +63,52 @@ func TestSecondPrincipalBecomesVicePrincipalAndSignsNothing(t *testing.T) {
 	}
 }
 
+// addPrincipal adds a teacher, who gets the given id, with the principal's duty from a day on.
+func (s school) addPrincipal(teacher uint64, name string, first attendance.Day) {
+	s.t.Helper()
+	s.node.setUp(s.t, attendance.PutUser{Name: name, Role: attendance.Teacher, Active: new(true)})
+	days := attendance.Dates{First: first, Last: attendance.NoEnd}
+	duty := attendance.Duty{UserID: teacher, Post: attendance.PrincipalDuty, Dates: days}
+	s.node.setUp(s.t, attendance.PutFact{Content: duty})
+}
+
+func TestClosedMonthKeepsThePrincipalWhoBecomesVicePrincipal(t *testing.T) {
+	t.Parallel()
+	s := newNovember(t)
+	s.addPrincipal(43, "Kartini", firstOfNovember)
+	s.addPrincipal(44, "Lilis", firstOfNovember)
+	s.closeAt(attendance.MinLevel)
+	signed := s.signedPaper(adminID, signedSheet)
+	wantParts(t, signed, "Kartini", "Lilis")
+
+	for range 2 {
+		s.form(adminID, "/admin/duties/vice", "id=2", http.StatusSeeOther)
+	}
+	if got := s.signedPaper(adminID, signedSheet); got != signed {
+		t.Errorf("the signed sheet has changed: %s", wordsOf(got))
+	}
+	s.wantWords(adminID, "/recap?group_id=3&month=2026-12", "Kartini", "!Lilis")
+	s.wantWords(adminID, "/admin/duties", "Lilis Vice-principal", "!Make vice-principal")
+	s.want(s.get(adminID, "/api/v1/duties/4"), http.StatusNotFound, "")
+
+	s.form(adminID, "/admin/duties/vice", "id=1", http.StatusConflict) // The page was left open.
+	s.wantWords(adminID, "/recap?group_id=3&month=2026-12", "Kartini")
+}
+
+func TestPrincipalWhoStepsDownStillSignsHerOwnMonths(t *testing.T) {
+	t.Parallel()
+	s := newNovember(t)
+	s.addPrincipal(43, "Kartini", firstOfNovember)
+	s.addPrincipal(44, "Lilis", firstOfNovember+30)
+	// An interrupted request has added the new duty already.
+	s.must(adminID, "POST /duties", `{"user_id":43,"kind":"vice_principal","first":"2026-12-01","last":"9999-12-31"}`)
+
+	s.form(adminID, "/admin/duties/vice", "id=1", http.StatusSeeOther)
+	s.wantWords(adminID, signedSheet, "Kartini", "!Lilis")
+	s.wantWords(adminID, "/recap?group_id=3&month=2026-12", "Lilis", "!Kartini")
+	s.want(s.get(adminID, "/api/v1/duties/4"), http.StatusNotFound, "")
+}
+
 func TestVicePrincipalDoesNotFillThePostOfPrincipal(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

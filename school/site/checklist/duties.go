@@ -30,9 +30,12 @@ func (d Duty) isVoid() bool { return !d.Holder.Active || d.Holder.Role != attend
 
 // RecentDuties returns the duties that have not ended, or have ended within noticeDays. They are sorted by weekday and
 // first day. It checks no permissions.
-func RecentDuties(s *access.Scope) (all []Duty, err error) {
+func RecentDuties(s *access.Scope) ([]Duty, error) { return dutiesSince(s, s.Today()-noticeDays) }
+
+// dutiesSince is like [RecentDuties], for the duties whose last day is first or later.
+func dutiesSince(s *access.Scope, first attendance.Day) (all []Duty, err error) {
 	for row := range s.FactRows(attendance.DutyFact, 0) {
-		if row.Until <= s.Today()-noticeDays {
+		if row.Until <= first {
 			continue
 		}
 		f, errFact := s.Fact(attendance.DutyFact, row.ID)
