@@ -111,6 +111,21 @@ func TestSignedSheetsKeepTheirNamesSignersAndLetterhead(t *testing.T) {
 	wantParts(t, december, "Yayasan Baru", "Drs. Baru", "Zaki", "XI/3")
 }
 
+func TestRenamedClassKeepsItsPlaceAmongSignedSheets(t *testing.T) {
+	t.Parallel()
+	s := newNovember(t)
+	s.must(adminID, "POST /closings", allNovember)
+	read := func() []string {
+		return []string{s.signedPaper(adminID, monthEnd+"/sheets"), s.signedWorkbook(adminID, monthEnd+"/excel")}
+	}
+	signed := read()
+
+	s.must(adminID, "PATCH /groups/1", `{"name":"XI-1"}`)
+	if diff := cmp.Diff(signed, read()); diff != "" {
+		t.Errorf("signed sheets have changed: %s", diff)
+	}
+}
+
 func TestRenewalGivesASheetTodaysNames(t *testing.T) {
 	t.Parallel()
 	for _, page := range []string{signedSheet, monthEnd} {

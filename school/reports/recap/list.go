@@ -39,7 +39,11 @@ func ReadList(ctx context.Context, s *access.Scope, sel Selection, start uint64)
 
 // outline returns a sheet without attendance codes. ok is false if it would be empty.
 func (r reader) outline(g attendance.Group) (s Sheet, ok bool, err error) {
-	s = Sheet{Selection: r.Selection, Name: g.Name, IsOutline: true}
+	name, err := r.printedName(g)
+	if err != nil {
+		return s, false, err
+	}
+	s = Sheet{Selection: r.Selection, Name: name, IsOutline: true}
 	s.GroupID = g.ID
 	members, err := classlist.Members(r.ReadTx, g.ID, r.Days)
 	// The zero Kind marks a deleted group with a closed month, which is listed even without members.

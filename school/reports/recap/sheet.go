@@ -216,8 +216,34 @@ func (r reader) groups() (groups []attendance.Group, err error) {
 			return nil, cmp.Or(r.NeedGroup(r.GroupID), store.ErrNotFound)
 		}
 	}
-	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
-	return groups, nil
+	return groups, r.sortAsPrinted(groups)
+}
+
+// sortAsPrinted sorts groups by the names on their sheets, so that renaming a class does not move its row in a signed
+// summary.
+func (r reader) sortAsPrinted(groups []attendance.Group) error {
+	if len(groups) < 2 {
+		return nil
+	}
+	printed := make(map[uint64]string, len(groups))
+	for _, g := range groups {
+		name, err := r.printedName(g)
+		if err != nil {
+			return err
+		}
+		printed[g.ID] = name
+	}
+	grade.Sort(groups, func(g attendance.Group) string { return printed[g.ID] })
+	return nil
+}
+
+// printedName returns the name of a group on its sheet. In a closed month, that is the name in its last revision.
+func (r reader) printedName(g attendance.Group) (string, error) {
+	if r.View != Days || r.isPupil() {
+		return g.Name, nil
+	}
+	last, err := r.lastRevision(g.ID)
+	return cmp.Or(last.Name, g.Name), err
 }
 
 func (r reader) groupsOfPupil() (groups []attendance.Group, err error) {
