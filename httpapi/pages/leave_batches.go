@@ -372,8 +372,20 @@ func readBatchForms(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 	if mayToggle {
 		return nil
 	}
-	d.IsLocked, err = isLocked(tx, n.UserID, n.First)
+	d.IsLocked, err = isBatchLocked(tx, b)
 	return err
+}
+
+// isBatchLocked reports whether the leave of one of a batch's people begins in a closed month that the caller may not
+// change.
+func isBatchLocked(tx *access.Scope, b facts.Batch) (bool, error) {
+	for _, f := range b.Notes {
+		locked, err := isLocked(tx, f.Subject(), f.Days().Since)
+		if err != nil || locked {
+			return locked, err
+		}
+	}
+	return false, nil
 }
 
 // readBatchPeople reads the people of a batch, sorted by their class on the note's first day, and then by name.
