@@ -284,9 +284,11 @@ func TestMonthEndListsCheckInsThatDoNotCountYet(t *testing.T) {
 	w.touch("2026-10-30", "06:55", "13")
 	w.touch("2026-11-02", "06:55", "13")
 	w.wantChange(w.upload, counts{waiting: 2})
-	w.touch(monday, "23:59", "999") // The front desk never sees this unknown PIN, because it arrives on the next day.
-	w.setClock(tuesday, "00:00")
-	w.upload()
+
+	w.pairKiosk()
+	w.setClock(tuesday, "07:00") // The front desk never sees the unknown card, because it arrives a day later.
+	card := fmt.Sprintf(`{"type":"in","card":%q,"client_time":%q}`, aniCard, local(monday, "06:55"))
+	w.do(kioskID, "POST", "/kiosk/cards", card)
 	wantParts(t, wordsOf(w.page(adminID, monthEnd)),
 		"1 check-in from a machine waits for approval", "1 check-in needs review")
 }
