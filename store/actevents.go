@@ -52,7 +52,12 @@ func (r *ReadTx) classify(e attendance.Event) (attendance.ActKind, []uint64, err
 			return attendance.LeaveAct, []uint64{e.Seq}, err
 		}
 	}
-	if !r.isEntry(e) {
+	// Restoring a divided request would duplicate its other days. Each of its parts is taken back by its own state.
+	isDivision, err := r.isDivision(e)
+	if err != nil {
+		return 0, nil, err
+	}
+	if isDivision || !r.isEntry(e) {
 		return 0, nil, fmt.Errorf("act of event %d: %w", e.Seq, ErrNotFound)
 	}
 	return attendance.EntryAct, []uint64{e.Seq}, nil
@@ -78,6 +83,21 @@ func (r *ReadTx) isEntry(e attendance.Event) bool {
 		return f.IsAboutLetters() && !r.isDerived(e)
 	}
 	return isRevertible(e)
+}
+
+// isDivision reports whether the command of the decision e has divided a note; see [attendance.Note.Remainders].
+func (r *ReadTx) isDivision(e attendance.Event) (bool, error) {
+	if e.Type != attendance.FactUpdated || e.Seq == r.meta.FirstSeq {
+		return false, nil
+	}
+	before, err := r.Event(e.Seq - 1)
+	if err != nil {
+		return false, err
+	}
+	f, _ := before.Detail.(attendance.Fact)
+	rest, _ := f.Content.(attendance.Note)
+	isCreated := before.Type == attendance.FactCreated && isSideEffect(before)
+	return rest.PartOf != 0 && isCreated && before.Index == e.Index, nil
 }
 
 // isDerived reports whether a time correction has derived the fact in e from earlier saves.

@@ -288,6 +288,19 @@ func TestNoteForManyAndPromotionAreOneActEach(t *testing.T) {
 	)
 }
 
+func TestDecisionAboutSomeDaysOfARequestIsOneAct(t *testing.T) {
+	s := newSchool(t)
+	request := note(ani, attendance.Sick, attendance.Requested)
+	request.Last = schooltest.Wednesday
+	sent := s.Put(request)
+	s.begin = sent.Seq
+
+	part := note(ani, attendance.Sick, attendance.Approved)
+	part.Rest = attendance.Requested
+	s.do(agus, attendance.PutFact{ID: sent.ID, Seq: sent.Seq, Content: part})
+	s.want(changes, "Agus approved the report that Ani, X-1, is sick | For Monday")
+}
+
 func TestRollCallCountsOnlyProvenAttendanceCodes(t *testing.T) {
 	s := newSchool(t)
 	s.At(schooltest.Monday, "06:50")

@@ -111,7 +111,7 @@ func (w *writer) target(a attendance.Assignment) phrase {
 func (w *writer) note(c command, deed string, n attendance.Note) Line {
 	l, whom := Line{Day: n.First}, w.pupil(n.UserID, n.First)
 	// The command's other events are the notes of the other people, newest first.
-	if len(c.parts) > 0 {
+	if c.isAboutOthers() {
 		users := []uint64{n.UserID}
 		for _, part := range c.parts {
 			users = append(users, contentOf(part).Subject())
@@ -142,7 +142,9 @@ func (w *writer) note(c command, deed string, n attendance.Note) Line {
 	case c.Type == attendance.FactUpdated:
 		l.add(w.lang.Text("notestate." + n.State.String()))
 		if isKnown && before.Dates != n.Dates {
-			l.add(w.lang.Text("log.before", w.days(before.Days())))
+			for _, run := range before.Runs() {
+				l.add(w.lang.Text("log.before", w.days(run)))
+			}
 		}
 	}
 	if w.nameOf(n.UserID) != "" {

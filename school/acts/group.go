@@ -210,7 +210,7 @@ func (c *command) causes(e attendance.Event) bool {
 	}
 
 	// A roll call or a lesson also stores the marks and the leave of single pupils. Leave for a group stores one note
-	// for each person.
+	// for each person. A decision about some days of a request stores its other days.
 	part := contentOf(e)
 	switch decided := contentOf(c.Event).(type) {
 	case attendance.RollCall, attendance.Lesson:
@@ -218,7 +218,8 @@ func (c *command) causes(e attendance.Event) bool {
 		return part != nil && slices.Contains(kinds, part.Kind())
 	case attendance.Note:
 		n, _ := part.(attendance.Note)
-		return n.Batch != 0 && n.Batch == decided.Batch
+		isRest := n.PartOf != 0 && e.Type == attendance.FactCreated && c.Type == attendance.FactUpdated
+		return isRest || (n.Batch != 0 && n.Batch == decided.Batch)
 	}
 
 	switch c.Type {

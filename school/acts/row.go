@@ -286,11 +286,17 @@ func (w *writer) event(c command) Line {
 		l.Sentence = w.sentence(e, deed)
 	}
 
-	// A stored record with parts, such as leave for a team, is about many people, so the line links to none of them.
-	if len(c.parts) == 0 || contentOf(e) == nil {
+	// A stored record about many people, such as leave for a team, links to none of them.
+	if !c.isAboutOthers() || contentOf(e) == nil {
 		l.User = register.UserOf(e)
 	}
 	return l
+}
+
+// isAboutOthers reports whether a part of the command is about another person than its decision.
+func (c command) isAboutOthers() bool {
+	user := register.UserOf(c.Event)
+	return slices.ContainsFunc(c.parts, func(part attendance.Event) bool { return register.UserOf(part) != user })
 }
 
 // reason returns the words for a refusal, or its code.

@@ -63,6 +63,18 @@ func TestTeacherDecidesTheOpenMonthAndAnAdministratorTheClosedOne(t *testing.T) 
 	wantNone(t, mother.open("/family", http.StatusOK, november+". Approved."), "Waiting for", "Surat")
 }
 
+func TestUndoOfAPartialApprovalRequestsNoDayTwice(t *testing.T) {
+	t.Parallel()
+	s, _ := newReportIntoAClosedMonth(t)
+	s.press(teacherID, "/", "approved")
+
+	const day = "/people/3/days/" + dec1
+	wantAbsent(t, s.page(teacherID, day), "/undo")
+	s.press(teacherID, day, "requested")
+	wantParts(t, string(s.must(adminID, "GET /notes/1", "").body), `"first":"`+dec1+`"`, `"state":"requested"`)
+	s.wantCount("notes?date="+nov30, 1)
+}
+
 func TestRefusalLeavesTheDaysOfAClosedMonthToAnAdministrator(t *testing.T) {
 	t.Parallel()
 	s, mother := newReportIntoAClosedMonth(t)
