@@ -24,7 +24,7 @@ func TestNoteCoversOnlyItsChosenDays(t *testing.T) {
 		t.Errorf("the runs are %v, want %v", got, want)
 	}
 
-	n.Last = day + 2
+	n = n.WithDates(Dates{day, day + 2})
 	if got, want := n.Runs(), (DaySet{{day, day + 2}}); !slices.Equal(got, want) {
 		t.Errorf("the runs of the shortened note are %v, want %v", got, want)
 	}
@@ -62,5 +62,24 @@ func TestInvalidGapsAreRefused(t *testing.T) {
 		if n.check() == nil {
 			t.Errorf("%s: the note is accepted", name)
 		}
+	}
+}
+
+func TestNoteIncludesEachDayThatItGains(t *testing.T) {
+	const monday = Day(20_003)
+	n := noteFor(monday, monday+3)
+	shortened := n.WithDates(Dates{monday, monday})
+	if !n.MovesOnlyEnd(shortened) || n.RankAfter(shortened, 5, 9) != 5 {
+		t.Error("dropping a gap with the last day changes more than the end")
+	}
+
+	part, _ := n.Within(monday.Only())
+	for _, short := range []Note{shortened, part} {
+		if got := short.WithDates(Dates{monday, monday + 1}); got != noteFor(monday, monday+1) {
+			t.Errorf("the extended note has the days %v", got.Runs())
+		}
+	}
+	if got := n.WithDates(Dates{monday, monday + 4}); got != noteFor(monday, monday+3, monday+4) {
+		t.Errorf("the note that keeps its gap has the days %v", got.Runs())
 	}
 }

@@ -153,7 +153,8 @@ func (n Note) IsOneSpan() bool { return n.Continuous || n.Reason == SentHome }
 // session, and is returned as 26:00.
 func (n Note) In(s DatedSession) (Note, bool) {
 	part, ok := n, n.Covers(s.Day, s.Number)
-	part.Dates, part.Continuous = Dates{s.Day, s.Day}, false
+	part.Dates, part.Gaps = Dates{s.Day, s.Day}, ""
+	part.Continuous = false
 	if !n.Continuous {
 		// A person who was sent home is away for the whole of each later day.
 		if n.Reason == SentHome && s.Day != n.First {
@@ -211,8 +212,7 @@ func (n Note) withLastOf(other Note) Note {
 	if n.First == n.Last || other.First == other.Last {
 		n.Continuous = other.Continuous
 	}
-	n.Last = other.Last
-	return n
+	return n.WithDates(Dates{n.First, other.Last})
 }
 
 // RankAfter returns the Rank that the note has after an update. seq is the note's current seq, and next is the seq of

@@ -22,8 +22,7 @@ func (n Note) Within(days DayRange) (Note, bool) {
 		return Note{}, false
 	}
 
-	part := n
-	part.Dates = Dates{days.Since, days.Until - 1}
+	part := n.WithDates(Dates{days.Since, days.Until - 1})
 	// The start of one span belongs to its first day, and the end to its last day.
 	if n.IsOneSpan() && part.First > n.First {
 		part.From = Bound{}

@@ -1,6 +1,9 @@
 package ui
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Subject identifies the person and the session that the buttons of a row act on. A session is a part of a school day,
 // such as the morning.
@@ -126,6 +129,12 @@ func (n Note) HasHours() bool { return n.From != nil || n.Until != nil }
 // SpansDays reports whether the leave runs without a break over several days, and begins or ends at a time of day. An
 // example is Monday 10:00 to Wednesday 12:00.
 func (n Note) SpansDays() bool { return n.IsOneSpan && n.HasHours() && n.Last.After(n.First) }
+
+// Includes reports whether a day is one of the note's days.
+func (n Note) Includes(day time.Time) bool {
+	has := func(d Dates) bool { return !day.Before(d.First) && !day.After(d.Last) }
+	return has(n.Dates) && (n.Runs == nil || slices.ContainsFunc(n.Runs, has))
+}
 
 // NoteAct is a button that sets the state of a note. Its key selects the text.
 type NoteAct struct{ Key, State string }

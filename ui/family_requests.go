@@ -13,7 +13,7 @@ type FamilyRequest struct {
 	// Parts contains the days of the request. There are several parts if the days stand differently.
 	Parts []FamilyDays
 	// Withdraws contains the days that the guardian may withdraw. It is nil for none.
-	Withdraws *Dates
+	Withdraws *NoteDays
 }
 
 // FamilyDays contains the days of a request that stand alike. If Note.IsRecorded is set, Note.Code is what the school

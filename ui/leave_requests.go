@@ -33,12 +33,14 @@ func (l OwnLeave) Answer() string {
 // NoteOffer contains the days of a request that the user decides.
 type NoteOffer struct {
 	Dates
-	NeedsReason bool // the days reach into a closed month
+	Runs        []Dates // as in [Note]
+	NeedsReason bool    // the days reach into a closed month
 }
 
 // NoteDays contains some days of a request. Unless they are recorded, they wait for the homeroom teacher or else for an
 // administrator.
 type NoteDays struct {
 	Dates
+	Runs                      []Dates // as in [Note]
 	IsRecorded, IsWithTeacher bool
 }

@@ -6151,8 +6151,8 @@ components:
         gaps:
           type: array
           description: >-
-            Days between first and last to which the note does not apply, because its sender did not tick them on the
-            leave sheet. Other notes omit the field. A request cannot change it.
+            Days between first and last to which the note does not apply, because its sender skipped a school day on
+            the leave sheet. Other notes omit the field. A change of first or last drops the gaps outside the new dates.
           items:
             type: object
             required: [first, last]

@@ -206,7 +206,7 @@ func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err er
 	if d.OtherNotes, err = uiNotes(tx, user, days, d.Back); err != nil {
 		return err
 	}
-	isOfDay := func(n ui.Note) bool { return !d.Day.Before(n.First) && !d.Day.After(n.Last) }
+	isOfDay := func(n ui.Note) bool { return n.Includes(d.Day) }
 	d.OtherNotes = slices.DeleteFunc(d.OtherNotes, isOfDay)
 	// After a note was saved, the success message warns if some of its days cannot count.
 	for _, note := range d.Notes() {

@@ -56,7 +56,7 @@ func familyRequest(tx *access.Scope, r link.Request) (shown ui.FamilyRequest, er
 		return shown, err
 	}
 	if ok && (r.Waits() || r.State == attendance.Approved) {
-		shown.Withdraws = new(uiDates(coming.Dates))
+		shown.Withdraws = &ui.NoteDays{Dates: uiDates(coming.Dates), Runs: uiRuns(coming)}
 	}
 	return shown, nil
 }

@@ -292,9 +292,7 @@ func movableEnd(tx *access.Scope, n attendance.Note) url.Values {
 		return values
 	}
 	mayEnd := func(last attendance.Day) bool {
-		changed := n
-		changed.Last = last
-		return last >= n.First && facts.MayChange(tx, n, changed)
+		return last >= n.First && facts.MayChange(tx, n, n.WithDates(attendance.Dates{First: n.First, Last: last}))
 	}
 	// A permit is for one day, and a pupil who is sent home has no time of return.
 	if n.Reason != attendance.Permit && (mayEnd(n.Last+1) || mayEnd(n.Last-1)) {

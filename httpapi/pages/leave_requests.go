@@ -72,7 +72,7 @@ func addProgress(tx *access.Scope, n attendance.Note, p facts.Progress, note *ui
 	isUndecided := n.State == attendance.Requested || n.State == attendance.Refused
 	note.IsRecorded = isUndecided && !p.IsOpen()
 	if p.HasOffer() && (p.Offer != n.Dates || p.NeedsReason) {
-		note.Offer = &ui.NoteOffer{Dates: uiDates(p.Offer), NeedsReason: p.NeedsReason}
+		note.Offer = &ui.NoteOffer{Dates: uiDates(p.Offer), Runs: uiRunsWithin(n, p.Offer), NeedsReason: p.NeedsReason}
 	}
 	if note.IsRecorded {
 		return
@@ -82,8 +82,10 @@ func addProgress(tx *access.Scope, n attendance.Note, p facts.Progress, note *ui
 		// A user's own request names its decider in another place.
 		isWithOther := n.State == attendance.Requested && !x.IsOffered && n.UserID != tx.Viewer.ID
 		if x.Recorded != 0 || isWithOther {
-			days := ui.NoteDays{Dates: uiDates(x.Dates), IsRecorded: x.Recorded != 0, IsWithTeacher: x.IsWithTeacher}
-			note.Others = append(note.Others, days)
+			note.Others = append(note.Others, ui.NoteDays{
+				Dates: uiDates(x.Dates), Runs: uiRunsWithin(n, x.Dates),
+				IsRecorded: x.Recorded != 0, IsWithTeacher: x.IsWithTeacher,
+			})
 		}
 	}
 }

@@ -127,6 +127,11 @@ func uiRuns(n attendance.Note) (runs []ui.Dates) {
 	return runs
 }
 
+// uiRunsWithin is like uiRuns, for the part of a note on some of its dates.
+func uiRunsWithin(n attendance.Note, dates attendance.Dates) []ui.Dates {
+	return uiRuns(n.WithDates(dates))
+}
+
 func comingDay(today, day attendance.Day) ui.ComingDay {
 	return ui.ComingDay{Date: day.Time(), FromToday: int(day - today)}
 }
@@ -199,7 +204,7 @@ func createLeave(r *request, in *form, user uint64, state attendance.NoteState) 
 	}
 	note.UserID, note.State = user, state
 
-	err = register.EnterLeave(r.Context(), r.Caller, in.keyFor("note"), note, in.text("confirmed"))
+	note, err = register.EnterLeave(r.Context(), r.Caller, in.keyFor("note"), note, in.text("confirmed"))
 	if err != nil {
 		return details{}, err
 	}

@@ -138,6 +138,9 @@ func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err er
 		if f.Days().Since >= l.Days.Until || (l.State != 0 && l.State != note.State) {
 			continue
 		}
+		if note.Gaps != "" && !note.Runs().Overlaps(l.Days) {
+			continue
+		}
 		switch err := needDays(s, f, f.Days().Within(l.Days)); {
 		case err == nil:
 			page = append(page, Shown(s, f))

@@ -70,7 +70,9 @@ func readNote(r reader, old attendance.Content) attendance.Content {
 
 // leave reads all fields of a note except its user and its state.
 func (r reader) leave(n *attendance.Note) {
-	r.dates(&n.Dates)
+	dates := n.Dates
+	r.dates(&dates)
+	*n = n.WithDates(dates)
 	r.session(&n.Session)
 	if choice(r, "reason", &n.Reason, noteReasons) && r.isNew {
 		n.Code = n.Reason.Code()

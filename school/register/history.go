@@ -133,7 +133,7 @@ func (h *history) addObservations() error {
 func (h *history) addEntered() error {
 	for _, f := range h.facts.Entered {
 		isListed := f.Kind() == attendance.NoteFact || f.Kind() == attendance.CorrectionFact
-		if !isListed || !f.Days().Has(h.day) {
+		if !isListed || !h.isAbout(f) {
 			continue
 		}
 		if err := h.addFact(Entry{Fact: f}); err != nil {
@@ -141,6 +141,14 @@ func (h *history) addEntered() error {
 		}
 	}
 	return nil
+}
+
+// isAbout reports whether the day is one of the days of a fact.
+func (h *history) isAbout(f attendance.Fact) bool {
+	if n, isNote := f.Content.(attendance.Note); isNote {
+		return n.Includes(h.day)
+	}
+	return f.Days().Has(h.day)
 }
 
 // addFact adds the entry of a fact. Its time is when its author saved it. An observation has a time of its own.
@@ -187,7 +195,7 @@ func (h *history) addEnded() error {
 			}
 		case attendance.Fact:
 			e.Fact, e.IsEdited = d, x.By.Type == attendance.FactUpdated && !x.By.Restores()
-			if d.Days().Has(h.day) {
+			if h.isAbout(d) {
 				err = h.addFact(e)
 			}
 		}

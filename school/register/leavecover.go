@@ -2,6 +2,7 @@ package register
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // This file finds the leave that a person already has, and checks a note from the leave sheet against it.
@@ -37,14 +39,21 @@ func (e OverlapError) Confirmation() string {
 	return fmt.Sprintf("%s.%s.%d", first, last, len(e.Covers))
 }
 
-// EnterLeave stores a new note from the leave sheet, unless [CheckLeave] refuses it.
-func EnterLeave(ctx context.Context, c *access.Caller, key string, n attendance.Note, confirmed string) error {
+// EnterLeave stores a new note from the leave sheet, unless [CheckLeave] refuses it. It returns the stored note; see
+// [JoinOverDaysOff]. A retry under the same key stores nothing more.
+func EnterLeave(
+	ctx context.Context, c *access.Caller, key string, n attendance.Note, confirmed string,
+) (attendance.Note, error) {
 	if err := n.CheckDates(); err != nil {
-		return err
+		return n, err
 	}
 
-	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		s.MarkChecked() // A caller who may not enter the note learns nothing here, and Replace refuses the note.
+		n, err = JoinOverDaysOff(s, n)
+		if err != nil {
+			return err
+		}
 		_, isRetry, err := s.Key(c.Principal(), key)
 		if err != nil || isRetry || !facts.MayChange(s, nil, n) {
 			return err
@@ -52,11 +61,43 @@ func EnterLeave(ctx context.Context, c *access.Caller, key string, n attendance.
 		return CheckLeave(s, n, confirmed)
 	})
 	if err != nil {
-		return problem.NotDone(key, err)
+		return n, problem.NotDone(key, err)
 	}
 
 	_, err = facts.Replace(ctx, c, key, 0, n)
-	return err
+	return n, err
+}
+
+// JoinOverDaysOff returns a new note without those gaps in which the person has no school day. Leave for Friday and
+// Monday thus becomes a plain note from Friday to Monday. Such a note needs no [attendance.GapLevel], and an API client
+// that reads only its first and its last day gets it right. JoinOverDaysOff checks no permissions.
+func JoinOverDaysOff(s *access.Scope, n attendance.Note) (attendance.Note, error) {
+	if n.Gaps == "" {
+		return n, nil
+	}
+	if err := n.CheckDates(); err != nil {
+		return n, err
+	}
+	u, err := s.User(n.UserID)
+	if errors.Is(err, store.ErrNotFound) { // The note is refused later, in the same way as a note without gaps.
+		return n, nil
+	}
+	if err != nil {
+		return n, err
+	}
+	schedule, err := s.ScheduleOf(u, n.Days())
+	if err != nil {
+		return n, err
+	}
+
+	var kept attendance.Gaps
+	for gap := range n.Gaps.All() {
+		if hasSchoolDay(&schedule, gap) {
+			kept = kept.With(gap)
+		}
+	}
+	n.Gaps = kept
+	return n, nil
 }
 
 // CheckLeave refuses a request without any school day. It returns an [OverlapError] if some days of a new note already
@@ -87,7 +128,8 @@ func CheckLeave(s *access.Scope, n attendance.Note, confirmed string) error {
 
 	// Official travel may fall on a day off. Days for which no hours are set yet may become school days.
 	needsSchool := n.State == attendance.Requested && n.Code != attendance.OnDuty
-	if needsSchool && !hasSchool && p.hasSchoolAfter(n.Last) {
+	later := attendance.DayRange{Since: days.Until, Until: days.Until + holidayDays}
+	if needsSchool && !hasSchool && hasSchoolDay(&p.Facts, later) {
 		return invalid.New("school_day", invalid.Missing)
 	}
 	if len(overlap.Covers) > 0 && confirmed != overlap.Confirmation() {
@@ -96,10 +138,10 @@ func CheckLeave(s *access.Scope, n attendance.Note, confirmed string) error {
 	return nil
 }
 
-// hasSchoolAfter reports whether the person has a school day within holidayDays after a day.
-func (p Person) hasSchoolAfter(day attendance.Day) bool {
-	for later := day + 1; later <= day+holidayDays; later++ {
-		if len(p.Facts.Timetable(later)) > 0 {
+// hasSchoolDay reports whether a person has school on one of some days.
+func hasSchoolDay(person *attendance.JudgeInput, days attendance.DayRange) bool {
+	for day := days.Since; day < days.Until; day++ {
+		if len(person.Timetable(day)) > 0 {
 			return true
 		}
 	}

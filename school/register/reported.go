@@ -38,7 +38,8 @@ func guardianReport(s *access.Scope, m Member) (report attendance.Fact, mayAppro
 		if facts.MayChange(s, n, approved) {
 			return f, true
 		}
-		n.Dates, n.Text = attendance.Dates{First: m.Session.Day, Last: m.Session.Day}, ""
+		n = n.WithDates(attendance.Dates{First: m.Session.Day, Last: m.Session.Day})
+		n.Text = ""
 		report = attendance.Fact{ID: f.ID, Seq: f.Seq, Content: n}
 	}
 	return report, false

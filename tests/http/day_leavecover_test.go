@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/cluster"
 )
 
 var confirmationPattern = regexp.MustCompile(`name="confirmed" value="([^"]+)"`)
@@ -29,20 +31,70 @@ func TestOneSendingOverADayOffIsOneRequestWithOnePhoto(t *testing.T) {
 	s.setClock(saturday, "06:00")
 	wantTiles(t, mother.open(anisReport, http.StatusOK), "[11-28] 11-30")
 
-	sent := mother.post(anisReport, tiles("sick", saturday, nextMonday), http.StatusOK, "28 Nov 2026, 30 Nov 2026")
+	sent := mother.post(anisReport, tiles("sick", saturday, nextMonday), http.StatusOK, "28 Nov 2026 – 30 Nov 2026")
 	wantParts(t, sent, `href="`+mothersPhoto+`"`)
 	mother.upload(photoForm(letterFile(t)), http.StatusOK)
 	wantAbsent(t, mother.open("/family", http.StatusOK), "Add a photo")
 	s.wantCount("notes", 1)
 
 	approved := s.must(teacherID, "PATCH /notes/1", `{"state":"approved"}`)
-	wantParts(t, string(approved.body), `"gaps":[{"first":"2026-11-29","last":"2026-11-29"}]`)
+	wantAbsent(t, string(approved.body), "gaps")
 	s.setClock(nextMonday, "09:00")
 	s.wantAni(saturday, "sick")
 	s.wantAni(nextMonday, "sick")
 
 	s.form(teacherID, "/history", tiles("sick", nextMonday, "2026-12-02"), http.StatusSeeOther)
 	s.wantCount("notes", 2)
+}
+
+func TestSkippedSchoolDayIsLeftOutEverywhere(t *testing.T) {
+	t.Parallel()
+	s, mother := newFamily(t)
+	const wednesday, thursday, saturday = "2026-11-25", "2026-11-26", "2026-11-28"
+	sent := mother.post(anisReport, tiles("sick", monday, tuesday, thursday, saturday), http.StatusOK)
+	wantParts(t, sent, `href="`+mothersPhoto+`"`)
+
+	stored := s.must(teacherID, "GET /notes/1", "")
+	wantParts(t, string(stored.body), `"gaps":[{"first":"2026-11-25","last":"2026-11-25"}`)
+	s.wantCount("notes?date="+tuesday, 1)
+	s.wantCount("notes?date="+wednesday, 0)
+	s.wantWords(teacherID, "/", "24 Nov 2026, 26 Nov 2026, 28 Nov 2026")
+	s.form(teacherID, "/history", tiles("sick", tuesday, thursday), http.StatusSeeOther)
+	s.wantWords(adminID, "/reviews", "Tuesday, 24 November 2026; Thursday, 26 November 2026")
+
+	s.press(teacherID, "/", "approved")
+	mother.open("/family", http.StatusOK, "Withdraw 24 Nov 2026, 26 Nov 2026, 28 Nov 2026")
+	mother.post(anisPage+"/withdraw", "delete=1", http.StatusOK)
+	wantAbsent(t, string(s.must(teacherID, "GET /notes/1", "").body), "gaps")
+
+	// The illness lasts longer after all.
+	s.must(teacherID, "PATCH /notes/1", `{"last":"`+wednesday+`"}`)
+	s.setClock(wednesday, "09:00")
+	s.wantAni(wednesday, "sick")
+}
+
+func TestShortenedNoteIncludesTheDaysThatItGains(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.callRolls(1, "2026-11-17", "2026-11-19", aniID)
+	s.form(teacherID, anisMonday+"/notes", tiles("sick", "2026-11-17", "2026-11-19"), http.StatusSeeOther)
+
+	for range 2 { // The second request is a retry.
+		shortened := s.send(teacherID, "PATCH /notes/1", `{"last":"2026-11-17"}`, "Idempotency-Key", key1)
+		s.want(shortened, http.StatusOK, "")
+	}
+	s.must(teacherID, "PATCH /notes/1", `{"last":"2026-11-18"}`)
+	s.wantAni("2026-11-18", "sick")
+	s.wantAni("2026-11-19", "absent")
+}
+
+func TestSheetSaysWhichDaysItCanSaveDuringAnUpgrade(t *testing.T) {
+	t.Parallel()
+	s, mother := newFamily(t)
+	s.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrUpgrading })
+	const advice = "tick only school days that follow each other"
+	refused := mother.post(anisReport, tiles("sick", monday, "2026-11-25"), http.StatusServiceUnavailable, advice)
+	wantTiles(t, refused, "[11-23] 11-24 [11-25]")
 }
 
 func TestSheetShowsCoveredDaysAndOffersTheNext(t *testing.T) {

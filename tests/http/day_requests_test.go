@@ -133,5 +133,5 @@ func TestAnswerNamesWhoDecidesInASchoolWithoutAPrincipal(t *testing.T) {
 	wantParts(t, s.request(adminID, sick), "no one else can approve it yet. Assign a principal")
 	s.must(adminID, fmt.Sprintf("POST /groups/%v/join", s.addDepartment("TU", "1")),
 		`{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
-	wantParts(t, s.request(adminID, sick), "The head of your department will decide.")
+	wantParts(t, s.request(adminID, "code=sick&first="+tuesday), "The head of your department will decide.")
 }

@@ -74,31 +74,41 @@ func checkLeave(n attendance.Note, allowed attendance.Dates) error {
 
 // RequestLeave sends the request of a guardian to the child's teachers; package notices confirms it to the guardians'
 // numbers. A repetition has no effect, under the same key or while the same request is open. The request must pass
-// [register.CheckLeave], which receives confirmed.
-func RequestLeave(ctx context.Context, c *access.Caller, key string, l Leave, confirmed string) error {
-	note := attendance.Note{
+// [register.CheckLeave], which receives confirmed. RequestLeave returns the stored note; see
+// [register.JoinOverDaysOff].
+func RequestLeave(
+	ctx context.Context, c *access.Caller, key string, l Leave, confirmed string,
+) (note attendance.Note, _ error) {
+	sent := attendance.Note{
 		UserID: c.Child, Dates: l.Dates, Gaps: l.Gaps, Code: l.Code, Text: l.Text, State: attendance.Requested,
 		From: l.From, Until: l.Until, Continuous: l.Continuous, ByGuardian: true,
 		Announced: true, // The guardians get a confirmation message.
 	}
 	var isRepeated bool
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		isRepeated, err = checkRequest(s, c, key, note)
+		note, err = register.JoinOverDaysOff(s, sent)
+		if err != nil {
+			return err
+		}
+		isRepeated, err = checkRequest(s, c, key, sent, note)
 		if err != nil || isRepeated {
 			return err
 		}
 		return register.CheckLeave(s, note, confirmed)
 	})
 	if err != nil || isRepeated {
-		return err
+		return note, err
 	}
 
 	_, err = c.Change(ctx, key, attendance.PutFact{Content: note})
-	return err
+	return note, err
 }
 
-// checkRequest checks a request against the limits, and reports whether it is a retry or is already open.
-func checkRequest(s *access.Scope, c *access.Caller, key string, note attendance.Note) (isRepeated bool, err error) {
+// checkRequest checks a request against the limits, and reports whether it is a retry or is already open. The limits
+// count the days that were sent, and not the days off that note adds between them.
+func checkRequest(
+	s *access.Scope, c *access.Caller, key string, sent, note attendance.Note,
+) (isRepeated bool, err error) {
 	isRepeated, err = isAnswered(s, c, key, note)
 	if err != nil || isRepeated {
 		return isRepeated, err
@@ -108,7 +118,7 @@ func checkRequest(s *access.Scope, c *access.Caller, key string, note attendance
 	if err != nil {
 		return false, err
 	}
-	if err := checkLeave(note, allowed); err != nil {
+	if err := checkLeave(sent, allowed); err != nil {
 		return false, err
 	}
 	recent, err := recentRequests(s, allowed.First)

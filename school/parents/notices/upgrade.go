@@ -267,7 +267,7 @@ func (p plan) differsByRule(n store.Notice) bool {
 func (l letters) hasLeaveBefore(seq uint64) bool {
 	return slices.ContainsFunc(l.facts.Entered, func(f attendance.Fact) bool {
 		note, _ := f.Content.(attendance.Note)
-		return note.State == attendance.Approved && note.Days().Has(l.day) && f.Seq < seq
+		return note.State == attendance.Approved && note.Includes(l.day) && f.Seq < seq
 	})
 }
 
