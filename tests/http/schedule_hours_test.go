@@ -231,11 +231,14 @@ func TestFrontDeskMissesNoRollOfALaterShift(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.assignHours(`"group_id":2`, "13:00", "17:30")
-	const morning, afternoon = `href="/groups/1">X-1<`, `href="/groups/2">X-2<`
-	s.setClock(tuesday, "07:05")
-	page := s.page(adminID, "/desk")
-	wantParts(t, page, morning)
-	wantAbsent(t, page, afternoon)
-	s.setClock(tuesday, "13:05")
-	wantParts(t, s.page(adminID, "/desk"), afternoon)
+	s.form(adminID, "/admin/checklist/gate", "gate=no", http.StatusSeeOther)
+	untakenAt := func(clock string) string {
+		s.setClock(tuesday, clock)
+		return wordsOf(between(t, s.page(adminID, "/desk"), `id="untaken"`, "</details>"))
+	}
+
+	morning := untakenAt("07:05")
+	wantParts(t, morning, "X-1")
+	wantAbsent(t, morning, "X-2")
+	wantParts(t, untakenAt("13:05"), "X-2")
 }
