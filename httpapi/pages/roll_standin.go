@@ -269,7 +269,8 @@ func afterApprovalAlone(r *request, in *form, note uint64) (next, error) {
 		if err != nil {
 			return err
 		}
-		approved = details{user: leave.Subject(), days: leave.Days()}
+		n, _ := leave.Content.(attendance.Note)
+		approved.addNote(n)
 		return nil
 	})
 	if err != nil {
@@ -278,7 +279,8 @@ func afterApprovalAlone(r *request, in *form, note uint64) (next, error) {
 	return in.orReturn("approved_alone", done("/", "approved_alone")).naming(approved), nil
 }
 
-// afterStandIn redirects to the absent teacher's next class that lacks a stand-in, or else to the previous page.
+// afterStandIn redirects to the first class of the absent teacher that still lacks a stand-in on a day of her leave, or
+// else to the previous page.
 func afterStandIn(r *request, in *form) (next, error) {
 	then := in.orReturn("stand_in", done("/", "stand_in"))
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
@@ -297,7 +299,7 @@ func afterStandIn(r *request, in *form) (next, error) {
 			if err != nil {
 				return err
 			}
-			if class != named.Class.ID && gap.Open.First != 0 {
+			if gap.Open.First != 0 {
 				then = done(classPath(class)+"/stand-in", "stand_in_next",
 					"date", named.First.String(), "note", fmt.Sprint(named.Leave.ID), "return", r.inputs.Return)
 				return nil

@@ -38,6 +38,7 @@ func ReadGap(s *access.Scope, class uint64, day attendance.Day, preferred uint64
 	// Find the leave, which determines the last day.
 	g.First = max(day, s.Today())
 	g.Last = g.First
+	away := attendance.DaySet{g.First.Only()}
 	for _, teacher := range s.PeopleOf(class, store.Responsible) {
 		all, err := s.FactsAbout(teacher, g.First.Only())
 		if err != nil {
@@ -49,6 +50,7 @@ func ReadGap(s *access.Scope, class uint64, day attendance.Day, preferred uint64
 			n := as[attendance.Note](f.Content)
 			if leavesGap(n) && n.Includes(g.First) && (g.Leave.ID != preferred || preferred == 0) {
 				g.Leave, g.Last = f, n.Last
+				away = n.Runs()
 			}
 		}
 	}
@@ -59,7 +61,8 @@ func ReadGap(s *access.Scope, class uint64, day attendance.Day, preferred uint64
 	}
 	g.Named = slices.DeleteFunc(g.Named, func(x access.StandIn) bool { return x.GroupID != class })
 	for day := g.First; day <= g.Last; day++ {
-		isCovered := slices.ContainsFunc(g.Named, func(x access.StandIn) bool { return x.AppliesOn(day) })
+		isCovered := !away.Overlaps(day.Only()) ||
+			slices.ContainsFunc(g.Named, func(x access.StandIn) bool { return x.AppliesOn(day) })
 		if isCovered && g.Open.First != 0 {
 			break
 		}

@@ -352,6 +352,21 @@ func TestPrincipalNamesStandInsWithTheApproval(t *testing.T) {
 	s.wantRepairs(theSubstitute, ".", jan13)
 }
 
+func TestStandInsCoverOnlyTheDaysOfTheLeave(t *testing.T) {
+	t.Parallel()
+	s := newSmallSchool(t, true)
+	s.form(teacherID, "/history", tiles("excused", jan13, jan15), http.StatusSeeOther)
+	path := html.UnescapeString(standInLink.FindStringSubmatch(s.page(theHeadmistress, "/people/2/days/"+jan13))[1])
+	wantParts(t, s.page(theHeadmistress, path), `name="first" value="`+jan13, `name="last" value="`+jan13)
+
+	second := s.chooseStandIn(path, "user_id=8")
+	wantParts(t, s.page(theHeadmistress, second), `name="first" value="`+jan15, `name="last" value="`+jan15)
+	last := s.chooseStandIn(second, "user_id=8")
+	if !strings.HasPrefix(last, "/people/2/days/"+jan13+"?did=stand_in&") {
+		t.Errorf("the last day leads to %s", last)
+	}
+}
+
 func TestPrincipalNamesAndRemovesAStandInForAMissingTeacher(t *testing.T) {
 	t.Parallel()
 	const path = "/groups/1/stand-in?date=" + jan13
