@@ -95,8 +95,8 @@ func TestChartsShowAttendanceFromZeroToAll(t *testing.T) {
 
 	// The class has missed 23 of 756 days, and each week is drawn as high as its share.
 	chart := between(t, s.page(adminID, "/weeks?group_id=3&to=2026-11-30"), `<svg class="trend"`, "</svg>")
-	const late = `(?:<rect class="late"[^>]*> )?`
-	barWithValue := regexp.MustCompile(`height="([\d.]+)%" rx="3"/> ` + late + `<text[^>]*>([\d.]+)<`)
+	const late = `(?:<rect class="late"[^>]*>\s+)?`
+	barWithValue := regexp.MustCompile(`height="([\d.]+)%" rx="3"/>\s+` + late + `<text[^>]*>([\d.]+)<`)
 	bars := barWithValue.FindAllStringSubmatch(chart, -1)
 	if len(bars) != 5 {
 		t.Fatalf("%d bars in %s", len(bars), chart)
