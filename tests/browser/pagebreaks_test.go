@@ -67,6 +67,13 @@ func TestPrintedPagesKeepTogetherWhatBelongsTogether(t *testing.T) {
 		}
 	}
 
+	pupils := printed("/at-risk?all=true", ".pupils", `document.querySelector(".pupils h2").prepend("HEADING ")`)
+	for i, page := range pupils {
+		if len(pupils) < 2 || !strings.Contains(page, "HEADING") {
+			t.Errorf("the table of pupils: page %d of %d repeats no heading: %s", i+1, len(pupils), page)
+		}
+	}
+
 	signer := texttest.English(t, "duty.front_desk")
 	for i, page := range printed("/desk/report", ".report", fmt.Sprintf(atEveryHeight, ".report")) {
 		if page == signer {

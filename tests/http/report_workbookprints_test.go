@@ -94,6 +94,7 @@ func newCrowdedSchool(t *testing.T, isWordy bool) (school, []printedWorkbook) {
 		{api + "/timesheets" + ofMonth + fmt.Sprint("&user_id=", teacher), []string{month, "Name"}, lastName,
 			"Principal"},
 		{api + "/at-risk" + ofDays + "&all=true", []string{"Name"}, lastName, ""},
+		{"/at-risk/excel?all=true&from=2026-11-01&to=2026-11-30", []string{month, "Name"}, lastName, ""},
 		{api + "/attendances?format=xlsx", []string{"user_id"}, lastName, ""},
 		{api + "/users/export?lang=en", []string{"Name"}, lastName, ""},
 		{"/admin/people/import/template", nil, "", ""},
