@@ -133,6 +133,10 @@ func (a *API) sendRecords(r *auth.Request, l register.List, form sheet.Form, how
 			return nil
 		}
 	}
+	if form == sheet.XLSX {
+		// nginx would hold back the headers, and the few bytes that a workbook sends until it is complete.
+		r.Header().Set("X-Accel-Buffering", "no")
+	}
 	r.Writer().WriteHeader(http.StatusOK)
 	if r.HTTP.Method == http.MethodHead {
 		return nil

@@ -50,12 +50,12 @@ func TestWorkbooksFitTheMemoryOfAHostedSchool(t *testing.T) {
 	measure(t, site, fmt.Sprint(len(crowd), " at once"), crowd...)
 	wantNoTemporaryFiles(t, site)
 
-	// The node crashes during a download.
-	response, err := request(t.Context(), site, allRecords)
-	must(t, err)
-	defer response.Body.Close()
+	// The node crashes during a download. nginx must pass on the headers while the workbook is still being built.
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
+	response, err := request(ctx, site, allRecords)
+	must(t, err)
+	defer response.Body.Close()
 	must(t, api.Await(ctx, func() error {
 		files, err := filepath.Glob(filepath.Join(spoolOf(site), "excelize-*"))
 		if err != nil || len(files) > 0 {
@@ -103,7 +103,9 @@ func request(ctx context.Context, site *largeschool.Site, path string) (*http.Re
 		return nil, err
 	}
 	r.Header.Set("Authorization", "Bearer "+site.Admin.Token)
-	return site.Admin.HTTP.Do(r)
+	client := *site.Admin.HTTP
+	client.Timeout = 0 // It would include the whole body. ctx bounds the download.
+	return client.Do(r)
 }
 
 // download requests a workbook, and verifies the checksums of its worksheets.

@@ -48,10 +48,13 @@ func Number(n float64) Cell {
 	return valueCell(numberKind, string(appendNumber(make([]byte, 0, 24), n)), n)
 }
 
-// appendNumber appends n without an exponent. Most numbers are counts and ids, which are faster to format as integers.
+// isCount reports whether n is a positive integer that a float64 represents exactly. Most numbers are counts and ids,
+// which are faster to format as integers.
+func isCount(n float64) bool { return 0 < n && n < 1e15 && n == math.Trunc(n) }
+
+// appendNumber appends n without an exponent.
 func appendNumber(b []byte, n float64) []byte {
-	// A float64 represents every integer below 1e15 exactly.
-	if 0 < n && n < 1e15 && n == math.Trunc(n) {
+	if isCount(n) {
 		return strconv.AppendInt(b, int64(n), 10)
 	}
 	return strconv.AppendFloat(b, n, 'f', -1, 64)

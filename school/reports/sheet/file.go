@@ -57,8 +57,8 @@ type Writer interface {
 
 // NewWriter returns a Writer of a form. A workbook fails when ctx ends.
 //
-// The rows of a workbook reach to only in Close. Until then, a large workbook writes a few bytes at intervals, so that
-// the timeouts of proxies and clients do not expire.
+// The rows of a workbook reach to only in Close. Until then, it writes a few bytes for each further part of a list,
+// within a long table, and each second while it waits, so that the timeouts of proxies and clients do not expire.
 func (s *Spool) NewWriter(ctx context.Context, to io.Writer, f Form) Writer {
 	return s.newWriter(ctx, to, f, s.streams)
 }

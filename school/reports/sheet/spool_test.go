@@ -86,6 +86,27 @@ func TestLargeWorkbookUsesAPrivateFileUntilItIsClosed(t *testing.T) {
 	if got := strings.Count(part(t, file.Bytes(), firstSheet), "</row>"); got != 1+spilling.Len {
 		t.Errorf("the worksheet has %d rows, want %d", got, 1+spilling.Len)
 	}
+}
+
+// The caller may take long to read a part, even an empty one.
+func TestEachFurtherPartOfAListKeepsTheConnectionAlive(t *testing.T) {
+	var file bytes.Buffer
+	w := newSpool(t, hasSpace).NewWriter(t.Context(), &file, XLSX)
+	defer w.Discard()
+	for i, rows := range []int{1, 1, 0, 1} {
+		before := file.Len()
+		if err := w.Write(Table{Len: rows, Columns: []Column{{Title: "t", Cell: Same("a")}}}); err != nil {
+			t.Fatal(err)
+		}
+		if i > 0 && file.Len() == before {
+			t.Errorf("part %d has sent nothing", i)
+		}
+	}
+
+	if err := w.Close(); err != nil {
+		t.Fatal(err)
+	}
+	open(t, file.Bytes()).wantRows("Sheet1", "t", "a", "a", "a")
 	if !strings.HasSuffix(part(t, file.Bytes(), propertiesPart), "</Properties>") {
 		t.Errorf("%s is incomplete", propertiesPart)
 	}
@@ -202,7 +223,7 @@ func TestLargeWorkbooksTakeTurns(t *testing.T) {
 
 		var file bytes.Buffer
 		w, waiting := start(t.Context(), &file, large)
-		time.Sleep(keepAliveEvery) // The time is simulated.
+		time.Sleep(2 * time.Second) // The time is simulated. nginx ends a download after 5 s of silence.
 		synctest.Wait()
 		if len(waiting) > 0 || file.Len() == 0 {
 			t.Fatalf("a further workbook does not wait, or has sent only %d bytes", file.Len())

@@ -25,6 +25,21 @@ type style struct {
 	bold, ruled, centred, hatched, shaded, wrapped bool
 }
 
+// numStyles is the number of combinations of a format and the five flags.
+const numStyles = (durationFormat + 1) << 5
+
+// index returns a number below numStyles that identifies the style.
+func (s style) index() int {
+	index := int(s.format)
+	for _, flag := range [...]bool{s.bold, s.ruled, s.centred, s.hatched, s.wrapped} {
+		index <<= 1
+		if flag {
+			index++
+		}
+	}
+	return index
+}
+
 // definition returns the style in the terms of excelize.
 func (s style) definition() *excelize.Style {
 	const (

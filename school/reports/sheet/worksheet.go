@@ -172,6 +172,8 @@ func valueOf(c *Cell) any {
 	switch {
 	case c.isEmpty():
 		return nil
+	case !c.isText() && isCount(c.number):
+		return int64(c.number)
 	case !c.isText():
 		return c.number
 	case !strings.Contains(c.Text, "_x") || !sharedUnderscore.MatchString(c.Text):

@@ -4,6 +4,7 @@ import (
 	"math"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // This file estimates how a spreadsheet wraps a text. Excel does not fit the height of a row to a merged cell, and
@@ -37,10 +38,22 @@ func runeWidth(r rune) float64 {
 	return 1
 }
 
+// asciiWidths contains the results of runeWidth for the most common characters.
+var asciiWidths = func() (widths [utf8.RuneSelf]float64) {
+	for r := range widths {
+		widths[r] = runeWidth(rune(r))
+	}
+	return widths
+}()
+
 // textWidth returns the width of a text on one line.
 func textWidth(text string) (width float64) {
 	for _, r := range text {
-		width += runeWidth(r)
+		if r < utf8.RuneSelf {
+			width += asciiWidths[r]
+		} else {
+			width += runeWidth(r)
+		}
 	}
 	return width
 }
@@ -51,6 +64,10 @@ func countLines(text string, cellWidth float64, bold bool) (lines int) {
 	if bold {
 		room /= boldFactor
 	}
+	if textWidth(text) <= room && !strings.Contains(text, "\n") {
+		return 1
+	}
+
 	for paragraph := range strings.SplitSeq(text, "\n") {
 		lines++
 		used := 0.0

@@ -20,8 +20,9 @@ const (
 	// excelize collects for one write to a temporary file.
 	checkBytes = excelize.StreamChunkSize / 2
 
-	// keepAliveEvery is the interval at which a workbook writes while it waits for its turn.
-	keepAliveEvery = 5 * time.Second
+	// keepAliveEvery is the interval at which a workbook writes while it waits for its turn. The load balancer in
+	// deploy/nginx ends a download after 5 s of silence.
+	keepAliveEvery = time.Second
 )
 
 // workbook writes an XLSX file with the stream writer of excelize.
@@ -30,8 +31,8 @@ type workbook struct {
 	spool   *Spool
 	file    *excelize.File
 	archive *archive
-	styles  map[style]int // the ids of the styles that are defined so far
-	maxRows int           // further rows continue on the next worksheet
+	styles  [numStyles]int // the id of each style by its index; 0 until the style is defined
+	maxRows int            // further rows continue on the next worksheet
 
 	names []string   // the names of the worksheets so far
 	sheet *worksheet // the open worksheet, or nil
@@ -45,8 +46,7 @@ type workbook struct {
 func newWorkbook(ctx context.Context, to io.Writer, spool *Spool, turns chan struct{}) *workbook {
 	file := excelize.NewFile(excelize.Options{TmpDir: spool.tempDir()})
 	return &workbook{
-		ctx: ctx, spool: spool, turns: turns, file: file, archive: newArchive(to, file),
-		styles: make(map[style]int), maxRows: excelize.TotalRows,
+		ctx: ctx, spool: spool, turns: turns, file: file, archive: newArchive(to, file), maxRows: excelize.TotalRows,
 	}
 }
 
@@ -59,13 +59,17 @@ func (w *workbook) Write(t Table) error {
 
 func (w *workbook) write(t Table) error {
 	w.cells += t.Len * len(t.Columns)
-	if err := w.awaitTurn(); err != nil {
+	err := w.awaitTurn()
+	if err != nil {
 		return err
 	}
 	if w.sheet == nil || t.Layout == Paper {
-		if err := w.startSheet(t); err != nil {
-			return err
-		}
+		err = w.startSheet(t)
+	} else {
+		err = w.archive.keepAlive(w.file)
+	}
+	if err != nil {
+		return err
 	}
 
 	styleOf := t.styleOf
@@ -148,16 +152,12 @@ func (w *workbook) writeLine(t *Table, l line) error {
 }
 
 // styleID returns the id of a style, which it defines if necessary.
-func (w *workbook) styleID(s style) (int, error) {
-	if id, ok := w.styles[s]; ok {
-		return id, nil
+func (w *workbook) styleID(s style) (_ int, err error) {
+	id := &w.styles[s.index()]
+	if *id == 0 {
+		*id, err = w.file.NewStyle(s.definition())
 	}
-	id, err := w.file.NewStyle(s.definition())
-	if err != nil {
-		return 0, err
-	}
-	w.styles[s] = id
-	return id, nil
+	return *id, err
 }
 
 func (w *workbook) Close() error {
