@@ -9,8 +9,8 @@ import (
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
-// withEveryLength replaces a sheet by copies with 20 to 70 rows, so that a page ends at each place near the signatures.
-// It marks the heading, the column titles and the rows.
+// withEveryLength replaces a sheet by copies whose rows take 100 to 260 mm, so that a page ends at each place near the
+// signatures. A few high rows print much faster than many. It marks the heading, the column titles and the rows.
 const withEveryLength = `(() => {
 	const sheet = document.querySelector(".recap");
 	sheet.querySelector("h2").append(" HEADING");
@@ -18,7 +18,9 @@ const withEveryLength = `(() => {
 	const column = sheet.querySelector("th:is(.name, .remarks, .words)").cellIndex;
 	const row = sheet.querySelector("tbody tr");
 	row.cells[column].textContent = "ROW";
-	for (let rows = 20; rows <= 70; rows++) {
+	const rows = 6;
+	for (let height = 100; height <= 260; height += 5) {
+		row.style.height = height / rows + "mm";
 		const copy = sheet.cloneNode(true);
 		copy.querySelector("tbody").replaceChildren(...Array.from({ length: rows }, () => row.cloneNode(true)));
 		sheet.before(copy);
