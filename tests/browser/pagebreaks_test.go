@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/system/harness"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -44,8 +45,10 @@ const atEveryHeight = `(() => {
 
 func TestPrintedPagesKeepTogetherWhatBelongsTogether(t *testing.T) {
 	t.Parallel()
-	demo, _ := sharedDemo(t)
+	requireBrowser(t)
 	needs.Programs(t, "pdftotext", "pdftotext")
+	demo := startDemo(t, harness.DemoOptions{Nodes: 1, History: 30}) // The overview's chart needs several weeks.
+	t.Cleanup(demo.Close)
 	v := visitor{openWindow(t, "chromium"), t, demo.Client.Base}
 	v.signIn(demo.account(t, "admin"))
 	printed := func(path, selector, change string) []string {
