@@ -78,7 +78,10 @@ func (r *ReadTx) AsPrinted(u attendance.User, seq uint64) (attendance.User, erro
 		return u, nil
 	}
 	label, err := decodeLabel(v)
-	return u.WithLabel(label), err
+	if err != nil {
+		return u, err
+	}
+	return u.WithLabel(label), nil
 }
 
 // TypedPrincipal returns the principal whom the letterhead named in the revision of the event seq. It returns the zero

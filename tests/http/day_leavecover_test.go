@@ -50,7 +50,8 @@ func TestOneSendingOverADayOffIsOneRequestWithOnePhoto(t *testing.T) {
 func TestSkippedSchoolDayIsLeftOutEverywhere(t *testing.T) {
 	t.Parallel()
 	s, mother := newFamily(t)
-	const wednesday, thursday, saturday = "2026-11-25", "2026-11-26", "2026-11-28"
+	const wednesday, thursday = "2026-11-25", "2026-11-26"
+	const saturday = "2026-11-28"
 	sent := mother.post(anisReport, tiles("sick", monday, tuesday, thursday, saturday), http.StatusOK)
 	wantParts(t, sent, `href="`+mothersPhoto+`"`)
 

@@ -44,7 +44,11 @@ type printedWorkbook struct {
 // each, 40 classes have one pupil, and the department has 28 teachers. With isWordy, some texts are long.
 func newCrowdedSchool(t *testing.T, isWordy bool) (school, []printedWorkbook) {
 	t.Helper()
-	const class, department, pupils, classes, teachers = 1, 3, 44, 40, 28
+	const (
+		class, department = 1, 3
+		pupils, classes   = 44, 40
+		teachers          = 28
+	)
 	s, next := newLessonSchool(t), uint64(otherTeacherID)
 	add := func(group uint64, role attendance.Role, name string) uint64 {
 		next++
@@ -52,9 +56,11 @@ func newCrowdedSchool(t *testing.T, isWordy bool) (school, []printedWorkbook) {
 			attendance.Join{GroupID: group, Users: []uint64{next}, DayRange: firstOfNovember.Onwards()})
 		return next
 	}
-	text, name, group := "Demam "+lastWord, lastName, "XI"
+	text := "Demam " + lastWord
+	name, group := lastName, "XI"
 	if isWordy {
-		text, name, group = politeNote, longName, "XI"+strings.Repeat(" Teknik Jaringan", 3)
+		text = politeNote
+		name, group = longName, "XI"+strings.Repeat(" Teknik Jaringan", 3)
 	}
 
 	s.node.setUp(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department})
@@ -80,7 +86,8 @@ func newCrowdedSchool(t *testing.T, isWordy bool) (school, []printedWorkbook) {
 	s.callRolls(class, "2026-11-02", "2026-11-30")
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":1}`)
 
-	const api, month, file = "/api/v1", "November 2026", "?format=xlsx&lang=en&"
+	const api, file = "/api/v1", "?format=xlsx&lang=en&"
+	const month = "November 2026"
 	const ofMonth, ofDays = file + "month=2026-11", file + "from=2026-11-01&to=2026-11-30"
 	code := s.sheet("month=2026-11&group_id=1").Fingerprint
 	return s, []printedWorkbook{

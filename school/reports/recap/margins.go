@@ -144,8 +144,11 @@ func (r reader) showAsSigned(s *Sheet, g attendance.Group) (err error) {
 		return nil
 	}
 	revision, err := s.readRevision(r.Scope, x.Revision)
+	if err != nil {
+		return err
+	}
 	s.revision = &revision
-	return err
+	return nil
 }
 
 // showKeptNames gives a sheet the names and the margins of the revision x, and adds what differs from today's to o.

@@ -243,7 +243,10 @@ func (r reader) printedName(g attendance.Group) (string, error) {
 		return g.Name, nil
 	}
 	last, err := r.lastRevision(g.ID)
-	return cmp.Or(last.Name, g.Name), err
+	if err != nil {
+		return "", err
+	}
+	return cmp.Or(last.Name, g.Name), nil
 }
 
 func (r reader) groupsOfPupil() (groups []attendance.Group, err error) {

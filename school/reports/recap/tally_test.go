@@ -38,7 +38,8 @@ func TestPaperTotalsReplaceTheirDaysAndStayOutOfPercentages(t *testing.T) {
 
 func TestUnknownShareRanksApartFromNoAbsences(t *testing.T) {
 	rank := func(code attendance.Code) int { return TallyOf(0, []attendance.Letters{{code}}, nil).Rank() }
-	unknown, present, sick := rank(attendance.Unknown), rank(attendance.Present), rank(attendance.Sick)
+	unknown := rank(attendance.Unknown)
+	present, sick := rank(attendance.Present), rank(attendance.Sick)
 	if unknown >= present || present >= sick {
 		t.Errorf("the ranks of unknown, present and sick are %d, %d and %d", unknown, present, sick)
 	}

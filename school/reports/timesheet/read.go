@@ -349,8 +349,11 @@ func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
 	}
 
 	printed, err := r.revisions.AsPrinted(s.User, revisions[i])
+	if err != nil {
+		return err
+	}
 	s.User, s.kept = printed, revisions[i].Margins
-	return err
+	return nil
 }
 
 // statusAmong compares the results of a sheet with the last revision of a group's month.
