@@ -50,6 +50,10 @@ var exceptions = []exception{
 		"without an address, a machine's serial number sufficed to send check-ins",
 	},
 	{
+		"0.8.0", programs, `^the page /admin/profile of the admin was text/html, is 404 `,
+		"a second page repeated the settings",
+	},
+	{
 		"0.8.0", programs, `^webhook: the header X-Hadir-Signature is gone$`,
 		"a second signature did not cover the id of a delivery",
 	},
