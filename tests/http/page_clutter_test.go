@@ -1,6 +1,7 @@
 package http_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -19,12 +20,13 @@ func TestOverviewListsCheckInsWithoutAChart(t *testing.T) {
 
 func TestHomesAndDeskShowTheDateOnce(t *testing.T) {
 	t.Parallel()
+	onlyPrinted := regexp.MustCompile(`<p class="printed">.*?</p>`)
 	s := newSchool(t)
 	for _, page := range []struct {
 		who  int
 		path string
 	}{{adminID, "/admin"}, {adminID, "/dashboard"}, {adminID, "/desk"}, {teacherID, "/?later=true"}} {
-		words := wordsOf(s.page(page.who, page.path))
+		words := wordsOf(onlyPrinted.ReplaceAllString(s.page(page.who, page.path), ""))
 		top, _, hasTime := strings.Cut(words, "As of")
 		if n := strings.Count(top, "23 Nov"); n != 1 || !hasTime {
 			t.Errorf("%s has the date %d times before the time of its data: %s", page.path, n, words)
