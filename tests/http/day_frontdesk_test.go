@@ -102,7 +102,7 @@ func TestFrontDeskCountsAllAndItsReportListsAll(t *testing.T) {
 	wantAbsent(t, s.page(adminID, "/desk/report"), "data-autoprint", "/desk/report#")
 }
 
-func TestSearchHasTheMissingFirstWithOneButtonEach(t *testing.T) {
+func TestSearchListsTheMissingFirstWithTheirButtons(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	dimas := s.addDimases(4)
@@ -112,7 +112,7 @@ func TestSearchHasTheMissingFirstWithOneButtonEach(t *testing.T) {
 	results, _, _ := strings.Cut(s.page(adminID, "/desk/board?q=dim"), `id="lists"`)
 	wantParts(t, wordsOf(results), "Dimas 4 X-1 · Not here yet – Mark arrived "+
 		"Dimas 1 X-1 · Present 06:50 · gate H Sent home ill "+
-		"Dimas 2 X-1 · Late by 19 min, 07:19 · gate T Slip Dimas 3 X-1 · Sick S")
+		"Dimas 2 X-1 · Late by 19 min, 07:19 · gate T Sent home ill Slip Dimas 3 X-1 · Sick S")
 	wantAbsent(t, results, texttest.English(t, "note.undo"))
 }
 
