@@ -91,14 +91,20 @@ func (s school) closeNovember() {
 // revisions returns the revisions of a class's November.
 func (s school) revisions(class uint64) []attendance.Closing {
 	s.T.Helper()
+	sheet := s.november(class)
+	if sheet.HasChanged() {
+		s.T.Errorf("the report of class %d differs from its last revision", class)
+	}
+	return sheet.Revisions
+}
+
+func (s school) november(class uint64) recap.Sheet {
+	s.T.Helper()
 	sheets, err := schooltest.Read(s.School, admin, func(tx *access.Scope) ([]recap.Sheet, error) {
 		return recap.Read(s.T.Context(), tx, recap.Selection{GroupID: class, Days: monday.Month(), View: recap.Days})
 	})
 	s.Must(err)
-	if sheets[0].HasChanged() {
-		s.T.Errorf("the report of class %d differs from its last revision", class)
-	}
-	return sheets[0].Revisions
+	return sheets[0]
 }
 
 func TestUndoIsOfferedToThoseWhoMayMakeTheEntry(t *testing.T) {
@@ -292,7 +298,11 @@ func TestUndoRevisesItsOwnPeopleIfAnotherChangeArrives(t *testing.T) {
 	for range 2 {
 		s.Must(s.run(admin, seq, "wrong pupil"))
 	}
-	all := s.revisions(classA)
+	sheet := s.november(classA)
+	if !sheet.HasChanged() {
+		t.Error("the report is no draft, although no revision contains Budi's correction")
+	}
+	all := sheet.Revisions
 	if len(all) != 2 {
 		t.Fatalf("got %d revisions, want 2", len(all))
 	}
