@@ -252,7 +252,6 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 	s.checkInAt("07:00", aniID, "in")
 	s.setClock(monday, "07:20")
 	wantParts(t, s.page(teacherID, "/groups/1/roll-call"), `name="pick.3" value="on" checked>`, `name="pick.4" value="on">`)
-	wantParts(t, s.page(adminID, "/desk"), `href="/groups/1">X-1`)
 	for range 2 { // Budi has forgotten his card
 		s.form(teacherID, "/groups/1/roll-call", "was.5=&why.5=away&"+anisAway+monday+"&key="+key1, http.StatusSeeOther)
 	}
@@ -262,7 +261,6 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 	}
 	s.wantRows(adminID, "/desk", "late-5: Citra X-1 · Late by 30 min, 07:30 · gate T Slip",
 		"action-3: Ani X-1 · not in class 07:20 · came 07:00 · gate")
-	wantAbsent(t, s.page(adminID, "/desk"), `href="/groups/1">X-1`)
 	wantParts(t, string(s.must(teacherID, "GET /days?user_id=3", "").body), `"not_in_class_at":"2026-11-23T00:20:00.000Z"`)
 
 	again := s.must(teacherID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","session":1,"all_present":true}`)

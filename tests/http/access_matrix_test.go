@@ -570,8 +570,9 @@ var probes = map[string]probe{
 	"POST /admin/leavers":       button("", ""),
 	"POST /admin/duties/fill":   button("", "teacher.principal=2&first.principal="+monday),
 	"POST /admin/duties/end":    button("", "end=1"),
-	"POST /admin/duties/vice":   button("", "id=1"),
 	"POST /admin/duties/delete": button("", "delete=1"),
+	// The school has no second principal.
+	"POST /admin/duties/vice": {media: formMedia, body: "id=1", want: []int{409}},
 
 	"POST /admin/clock": button("", "now=2026-11-23T07:00&confirmed=yes"),
 	// No check-in has a time in the span, and no time correction is proposed.

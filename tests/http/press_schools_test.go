@@ -67,13 +67,16 @@ func newYoungSchool(t *testing.T, hasGate bool) *livedSchool {
 	return s
 }
 
-// newRestoredSchool returns a young school on a single PC. It is a restored copy, has graduates, and has yet to choose
-// its first day.
+// newRestoredSchool returns a young school on a single PC. It is a restored copy, has graduates and two principals, and
+// has yet to choose its first day.
 func newRestoredSchool(t *testing.T) *livedSchool {
 	t.Helper()
 	s := newYoungSchool(t, false)
 	s.countFrom(attendance.Undecided)
 	s.must(adminID, "POST /groups/promote", fmt.Sprintf(`{"from":2,"graduate":true,"on":%q}`, monday))
+	s.node.setUp(t, attendance.PutUser{Name: "Sari", Role: attendance.Teacher, Active: new(true)})
+	s.assignDuty("principal")
+	s.must(adminID, "POST /duties", fmt.Sprintf(`{"user_id":%d,"kind":"principal","first":%q}`, goneID+1, monday))
 	if err := s.node.machine.State().Update(backups.MarkCopy); err != nil {
 		t.Fatal(err)
 	}
