@@ -34,8 +34,8 @@ func TestSignIn(t *testing.T) {
 
 	// The demo has a button for one account of each role and duty.
 	buttons := value[int](p, "document.querySelectorAll('.roles button').length")
-	if buttons != 7 {
-		t.Errorf("%d buttons to sign in, want 7", buttons)
+	if buttons != 8 {
+		t.Errorf("%d buttons to sign in, want 8", buttons)
 	}
 	p.click("form:has([value^='admin@']) button")
 	p.await("document.querySelector('nav a[href=\"/admin/settings\"]')")
