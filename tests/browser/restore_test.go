@@ -322,7 +322,8 @@ func TestFormIsCalledKeptOnlyWhenItIsOnDisk(t *testing.T) {
 	value[any](p, "IDBObjectStore.prototype.put = put, null")
 	p.awaitText(".roll .unsent", "kept on this phone")
 
-	value[any](p, "localStorage.clear(), location.href = 'about:blank'") // A crash can have this effect.
+	// A crash can empty localStorage. If a retry saw that first, it would reload the page and cancel the navigation.
+	value[any](p, "addEventListener('pagehide', () => localStorage.clear()), location.href = 'about:blank'")
 	p.await("location.href === 'about:blank'")
 	must(t, p.SetOffline(false))
 	p.open("/history")
