@@ -263,7 +263,7 @@ func TestPrintIsBlackAndHasNoControls(t *testing.T) {
 	p.signIn(demo.account(t, "teacher"))
 	p.open("/groups/1")
 	must(t, p.SetDisplay(chromium.Spec{Width: 794, Height: 1123, Dark: true, Media: "print"}))
-	p.await(words + `.startsWith("SMAN 1 Contoh\nPrinted at TIME\nX-1\nDATE · As of TIME\n")`)
+	p.await(words + `.match(/^SMAN 1 Contoh\nPrinted at TIME, \d+ \w+ \d{4}\nX-1\nDATE · As of TIME\n/)`)
 
 	// A pupil's name is a link on the screen, and plain text on paper.
 	const controls = `[...document.querySelectorAll("a:not(.grow), button")].filter((e) => e.checkVisibility()).length`
