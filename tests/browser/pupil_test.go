@@ -12,7 +12,7 @@ import (
 
 // words are the lines of the header and the content of a page, where TIME, DATE, CODE, NODE and MS stand for any.
 const words = `(document.querySelector("header").innerText + "\n" + document.querySelector("main").innerText)
-	.replace(/\w+, \d+ \w+ \d{4}/g, "DATE").replace(/\d\d:\d\d(:\d\d)?/g, "TIME").replace(/[0-9A-Z]{26}/g, "CODE")
+	.replace(/[a-z]+, \d+ \w+ \d{4}/gi, "DATE").replace(/\d\d:\d\d(:\d\d)?/g, "TIME").replace(/[0-9A-Z]{26}/g, "CODE")
 	.replace(/\bn\d\b/g, "NODE").replace(/\d+ ms/g, "MS")
 	.split("\n").map((line) => line.trim()).filter((line) => line).join("\n")`
 
