@@ -234,20 +234,19 @@ func part(t *testing.T, file []byte, name string) string {
 const firstSheet = "xl/worksheets/sheet1.xml"
 
 func TestWorkbookStoresAwkwardTextsAsExcelReadsThem(t *testing.T) {
-	tests := map[string]string{
-		"=1+1":           `<t>=1+1</t>`,
-		" Ani":           `<t xml:space="preserve"> Ani</t>`,
-		"a\x00b\x1b":     "<t>a\ufffdb\ufffd</t>",
-		"a\r\nb":         "<t>a&#xD;\nb</t>",
-		"a_x000D_b":      `<t>a_x005F_x000D_b</t>`,
-		"_x0041_x0042_b": `<r><t>_x</t></r><r><t>0041_x</t></r><r><t>0042_b</t></r>`,
-
-		strings.Repeat("a", 40_000): "<t>" + strings.Repeat("a", 32_767) + "</t>",
-	}
-	for text, want := range tests {
-		got := part(t, encode(t, XLSX, tableOf([]string{"t"}, []Cell{Text(text)})), firstSheet)
-		if !strings.Contains(got, `t="inlineStr"><is>`+want+`</is>`) {
-			t.Errorf("%.20q is not stored as %.80q: %.300s", text, want, got[strings.Index(got, "<sheetData>"):])
+	for _, c := range []struct{ text, want string }{
+		{"=1+1", `<t>=1+1</t>`},
+		{" Ani", `<t xml:space="preserve"> Ani</t>`},
+		{"a\x00b\x1b", "<t>a\ufffdb\ufffd</t>"},
+		{"a\r\nb", "<t>a&#xD;\nb</t>"},
+		{"a_x000D_b", `<t>a_x005F_x000D_b</t>`},
+		{"_x0041_x0042_b", `<r><t>_x</t></r><r><t>0041_x</t></r><r><t>0042_b</t></r>`},
+		{strings.Repeat("a", 40_000), "<t>" + strings.Repeat("a", 32_767) + "</t>"},
+	} {
+		got := part(t, encode(t, XLSX, tableOf([]string{"t"}, []Cell{Text(c.text)})), firstSheet)
+		_, rows, _ := strings.Cut(got, "<sheetData>")
+		if !strings.Contains(rows, `t="inlineStr"><is>`+c.want+`</is>`) {
+			t.Errorf("%.20q is not stored as %.80q: %.300s", c.text, c.want, rows)
 		}
 	}
 }
