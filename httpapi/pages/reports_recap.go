@@ -1,10 +1,8 @@
 package pages
 
 import (
-	"cmp"
 	"errors"
 	"net/http"
-	"net/url"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -109,10 +107,7 @@ func readRecap(r *request, d *ui.Recap) error {
 
 	// Fill the form for the period before handling errors, so that a refused query keeps its dates.
 	if sel.View != recap.Days {
-		d.Values = url.Values{
-			"from": {cmp.Or(q.Text("from"), sel.Days.Since.String())},
-			"to":   {cmp.Or(q.Text("to"), (sel.Days.Until - 1).String())},
-		}
+		d.Values = typedDates(r, sel.Days)
 	}
 	r.days = sel.Days
 	d.Warning = recap.Warning(missing.On(r.days), lang)
