@@ -46,7 +46,7 @@ func (a *applier) divideNote(old, f attendance.Fact, rests []attendance.Note) (a
 	return a.saveFact(attendance.FactUpdated, f)
 }
 
-// copyPhoto gives a note the stored photo of another note, if there is one. Each copy expires with its own note.
+// copyPhoto copies the stored photo of a note, if there is one, to another note. Each copy expires with its own note.
 func (a *applier) copyPhoto(from uint64, to attendance.Fact) error {
 	p, err := a.Photo(from)
 	if err != nil || p.State != attendance.PhotoStored || p.IsExpired(a.today()) {

@@ -14,8 +14,8 @@ type MonthCard struct {
 	Closed, Groups int
 }
 
-// ChangedMonths is the list on a home page of the closed months that differ from their last revisions, and of
-// those whose new revisions need signatures.
+// ChangedMonths lists, on a home page, the closed months that differ from their last revisions, and the closed
+// months whose new revisions need signatures.
 type ChangedMonths struct {
 	Months    []DraftMonth
 	ToSign    []DraftMonth

@@ -13,7 +13,7 @@ type SingleSheet struct {
 	Back   Link
 	// Warning warns that the attendance codes may not include all check-ins. It is "" for no warning.
 	Warning string
-	// Empty says why the page has no sheet.
+	// Empty is the message of a page without any sheet.
 	Empty string
 
 	// Previous and Next are the URLs of the adjacent periods, and Excel is the URL of the download. Each may be "".

@@ -121,7 +121,7 @@ type Weeks struct {
 	Warning  string
 	NotTaken string // the sentence with the days that the numbers leave out, or ""
 	Counting Counting
-	// Coverage says from which day the numbers count, if they do not cover the whole period.
+	// Coverage contains the first day that the numbers count, if they do not cover the whole period.
 	Coverage Counting
 
 	// Attended is the attendance rate in percent. It is "" if the period has no school day.

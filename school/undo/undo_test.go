@@ -300,7 +300,7 @@ func TestUndoRevisesItsOwnPeopleIfAnotherChangeArrives(t *testing.T) {
 	}
 	sheet := s.november(classA)
 	if !sheet.HasChanged() {
-		t.Error("the report is no draft, although no revision contains Budi's correction")
+		t.Error("the report equals its last revision, want a draft with Budi's correction")
 	}
 	all := sheet.Revisions
 	if len(all) != 2 {

@@ -108,7 +108,7 @@ func (c *counted) enterDay(day attendance.Day) {
 	c.node.setUpAll(c.t, all...)
 }
 
-// copyPaperTotals gives every third child totals from a paper register. Most of them cover days that have codes, too.
+// copyPaperTotals stores totals from a paper register for every third child. Most of them cover days with codes, too.
 func (c *counted) copyPaperTotals() {
 	for _, semester := range c.semesters() {
 		for _, child := range c.truth.children {

@@ -151,7 +151,7 @@ func (r reader) showAsSigned(s *Sheet, g attendance.Group) (err error) {
 	return nil
 }
 
-// showKeptNames gives a sheet the names and the margins of the revision x, and adds what differs from today's to o.
+// showKeptNames sets a sheet's names and margins to those of the revision x, and adds the outdated ones to o.
 func (r reader) showKeptNames(s *Sheet, x attendance.Closing, o *Outdated) (err error) {
 	seq := s.seqs[x.Revision-1]
 	s.Margins, err = keptMargins(r.ReadTx, x, seq)

@@ -43,7 +43,7 @@ func (s Sheet) Marked(name string, row Row, l sheet.Language) string {
 	return name + " (" + departure + ")"
 }
 
-// departure says when the person of a row left the group, or is "". The view Days omits it, because its cells show it.
+// departure returns the mark of a person who left the group, or "". The view Days omits it, because its cells show it.
 func (s Sheet) departure(row Row, l sheet.Language) string {
 	switch {
 	case row.LastDay == 0 || s.View == Days || s.isOld:

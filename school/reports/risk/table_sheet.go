@@ -129,7 +129,7 @@ func (r Reason) hasNoColumn() bool { return Order(r) == ByStreak || Order(r) == 
 
 func (p *Pupil) hasRemark() bool { return p.Left || slices.ContainsFunc(p.Reasons, Reason.hasNoColumn) }
 
-// remark says that the pupil has left, or words the reasons that no marked number shows.
+// remark returns the text for a pupil who has left, or else for the reasons that no marked number shows.
 func (p *Pupil) remark(l sheet.Language) string {
 	if p.Left {
 		return l.Text("risk.left")

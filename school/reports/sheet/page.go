@@ -150,7 +150,7 @@ func headerLine(text string) string {
 	return b.String()
 }
 
-// keptRows is the number of a table's last rows that stay on the page of the signatures.
+// keptRows is the number of a table's last rows that are printed on the same page as the signatures.
 const keptRows = 2
 
 // maxBreaks is Excel's limit of manual page breaks in a worksheet.

@@ -223,7 +223,7 @@ func TestLargeWorkbooksTakeTurns(t *testing.T) {
 
 		var file bytes.Buffer
 		w, waiting := start(t.Context(), &file, large)
-		time.Sleep(2 * time.Second) // The time is simulated. nginx ends a download after 5 s of silence.
+		time.Sleep(2 * time.Second) // This advances synctest's clock. nginx ends a download after 5 s of silence.
 		synctest.Wait()
 		if len(waiting) > 0 || file.Len() == 0 {
 			t.Fatalf("a further workbook does not wait, or has sent only %d bytes", file.Len())
