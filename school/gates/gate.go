@@ -87,7 +87,7 @@ func (g Gate) downtime(now attendance.Millis) (all []attendance.Span) {
 // if a file with arrivals from that silence was imported.
 func (g Gate) downSince(silence attendance.Span) attendance.Span {
 	arrivals := g.arrivalsIn(silence)
-	if g.Filed > silence.From && slices.ContainsFunc(arrivals, Arrival.isDelayed) {
+	if g.Filed > silence.From && slices.ContainsFunc(arrivals, Scan.isDelayed) {
 		return attendance.Span{}
 	}
 	return afterLast(arrivals, silence)
@@ -107,14 +107,14 @@ func (g Gate) downBetween(silence attendance.Span, cause activity.Cause) attenda
 	}
 
 	// The gate has reported no start. A machine always would. Otherwise stored check-ins show that the gate has worked.
-	if isMachine || cause == activity.NodeWasOff || slices.ContainsFunc(arrivals, Arrival.isDelayed) {
+	if isMachine || cause == activity.NodeWasOff || slices.ContainsFunc(arrivals, Scan.isDelayed) {
 		return attendance.Span{}
 	}
 	return afterLast(arrivals, silence)
 }
 
 // afterLast returns the part of s that follows the arrivals, which are ascending and lie within s.
-func afterLast(arrivals []Arrival, s attendance.Span) attendance.Span {
+func afterLast(arrivals []Scan, s attendance.Span) attendance.Span {
 	if len(arrivals) > 0 {
 		s.From = arrivals[len(arrivals)-1].At
 	}
@@ -122,14 +122,14 @@ func afterLast(arrivals []Arrival, s attendance.Span) attendance.Span {
 }
 
 // longestPause returns the longest part of s without one of the arrivals, which are ascending and lie within s.
-func longestPause(arrivals []Arrival, s attendance.Span) attendance.Span {
+func longestPause(arrivals []Scan, s attendance.Span) attendance.Span {
 	return slices.MaxFunc(pauses(arrivals, s), func(a, b attendance.Span) int {
 		return cmp.Compare(a.Until-a.From, b.Until-b.From)
 	})
 }
 
 // pauses returns the parts into which the arrivals divide s. They must be ascending, and lie within s.
-func pauses(arrivals []Arrival, s attendance.Span) (all []attendance.Span) {
+func pauses(arrivals []Scan, s attendance.Span) (all []attendance.Span) {
 	for _, a := range arrivals {
 		all = append(all, attendance.Span{From: s.From, Until: a.At})
 		s.From = a.At

@@ -15,7 +15,7 @@ import (
 // held contains the waiting lines of a machine that a wrong clock has dated, as arrivals at their times of receipt.
 type held struct {
 	machine  store.Machine // the state of the machine when the lines were read
-	arrivals []Arrival     // ascending
+	arrivals []Scan        // ascending
 }
 
 // read returns the machine's held lines from since on. It returns h if the machine is unchanged, because years of lines
@@ -39,9 +39,9 @@ func (h held) read(tx *store.ReadTx, id uint64, since attendance.Millis) (held, 
 		if err != nil {
 			return held{}, err
 		}
-		h.arrivals = append(h.arrivals, Arrival{user, line.Received, line.Received})
+		h.arrivals = append(h.arrivals, Scan{user, line.Received, line.Received})
 	}
-	slices.SortFunc(h.arrivals, func(a, b Arrival) int { return cmp.Compare(a.At, b.At) })
+	slices.SortFunc(h.arrivals, func(a, b Scan) int { return cmp.Compare(a.At, b.At) })
 	return h, nil
 }
 

@@ -105,7 +105,7 @@ func (g Gate) refutesIdle(tx *store.ReadTx, o attendance.Outage, usage *Usage) (
 // withoutExplained returns the arrivals of the people who have come to a gate for a session, or are missing there. It
 // leaves out people who have leave, other hours or a day off. It keeps those who have checked in by phone, as people do
 // at a broken gate.
-func withoutExplained(tx *store.ReadTx, s session, all []Arrival, came map[uint64]bool) (kept []Arrival, _ error) {
+func withoutExplained(tx *store.ReadTx, s session, all []Scan, came map[uint64]bool) (kept []Scan, _ error) {
 	register, err := tx.Register(s.Day.Only())
 	if err != nil {
 		return nil, err
@@ -131,7 +131,7 @@ func withoutExplained(tx *store.ReadTx, s session, all []Arrival, came map[uint6
 // idleFrom returns the start of the first pause in which the gate was idle, or 0. before contains its arrivals on the
 // previous school day, and came the people who have come today, at any gate. Of those who came in the pause on that
 // day, over a third must be missing. Otherwise they may only have come earlier, like the passengers of a bus.
-func (g Gate) idleFrom(s session, before []Arrival, came map[uint64]bool) attendance.Millis {
+func (g Gate) idleFrom(s session, before []Scan, came map[uint64]bool) attendance.Millis {
 	for _, pause := range pauses(g.arrivalsIn(s.onTime), s.onTime) {
 		if pause.Until-pause.From <= activity.MaxGap {
 			continue

@@ -62,10 +62,10 @@ func previousOnTime(f *attendance.JudgeInput, s attendance.DatedSession) attenda
 // happens in three ways:
 //
 //   - The gate records the arrival of a member, and then fails before 07:11.
-//   - The gate records another arrival, and is then down less than arrivalSpread before the first member comes to it,
-//     today or on the previous school day.
-//   - The gate has no arrival, and is down at the time by which half of its arrivals had come on the previous school
-//     day. A gate that is switched on every morning is in service by then.
+//   - The gate records another scan, and is then down less than arrivalSpread before the first member comes to it,
+//     today or on the previous school day. That scan may be a check-out, as from a pupil who presses the wrong button.
+//   - The gate has no scan, and is down at the time by which half of its arrivals had come on the previous school day.
+//     A gate that is switched on every morning is in service by then.
 func (g Gate) missedFrom(tx *store.ReadTx, s session, down attendance.Span) (attendance.Millis, error) {
 	if !down.Overlaps(s.onTime) {
 		return 0, nil
@@ -75,7 +75,7 @@ func (g Gate) missedFrom(tx *store.ReadTx, s session, down attendance.Span) (att
 	// The witnesses are the arrivals that show who would have used the gate.
 	untilDown := attendance.Span{From: s.onTime.From, Until: down.From + 1}
 	witnesses := slices.Concat(g.arrivalsIn(untilDown), within(g.held.arrivals, s.onTime))
-	if len(witnesses) > 0 {
+	if len(witnesses) > 0 || len(g.departures.in(untilDown)) > 0 {
 		witnesses = append(witnesses, g.arrivalsSoonAfter(s, down)...)
 	} else {
 		witnesses = g.arrivalsIn(s.previous)
@@ -97,10 +97,10 @@ func (g Gate) missedFrom(tx *store.ReadTx, s session, down attendance.Span) (att
 
 // arrivalsSoonAfter returns today's arrivals in the arrivalSpread after some downtime, and those of the previous school
 // day up to the end of that spread.
-func (g Gate) arrivalsSoonAfter(s session, down attendance.Span) []Arrival {
+func (g Gate) arrivalsSoonAfter(s session, down attendance.Span) []Scan {
 	soon := down.Until + arrivalSpread
 	today := g.arrivalsIn(attendance.Span{From: down.Until, Until: min(soon, s.onTime.Until)})
-	before := slices.DeleteFunc(g.arrivalsIn(s.previous), func(a Arrival) bool { return s.likeBefore(a) >= soon })
+	before := slices.DeleteFunc(g.arrivalsIn(s.previous), func(a Scan) bool { return s.likeBefore(a) >= soon })
 	return append(today, before...)
 }
 
@@ -116,7 +116,7 @@ func (s session) cutOff(z attendance.Zone) attendance.Millis { return z.At(s.Day
 
 // likeBefore returns the time in the session that corresponds to an arrival in s.previous. It counts back from the end
 // of the tolerance, because school may start at another time.
-func (s session) likeBefore(a Arrival) attendance.Millis {
+func (s session) likeBefore(a Scan) attendance.Millis {
 	return max(s.onTime.From, s.onTime.Until-(s.previous.Until-a.At))
 }
 

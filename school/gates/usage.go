@@ -40,18 +40,18 @@ type Traffic struct {
 	Received      attendance.Millis            // when the last check-in came over the network
 	Filed         attendance.Millis            // when the import of the last USB file began
 
-	arrivals map[attendance.Day][]Arrival // of the last days that had any; each list is ascending
+	arrivals, departures scansByDay // the check-ins with the directions "in" and "out"
 }
 
-// Arrival is a check-in with the direction "in".
-type Arrival struct {
+// Scan is a check-in at a gate.
+type Scan struct {
 	UserID   uint64
 	At       attendance.Millis
 	Received attendance.Millis // 0 if unknown, as for a file
 }
 
-// isDelayed reports whether the gate has stored the arrival, and delivered it later.
-func (a Arrival) isDelayed() bool { return a.Received == 0 || a.Received-a.At > activity.MaxDelay }
+// isDelayed reports whether the gate has stored the scan, and delivered it later.
+func (a Scan) isDelayed() bool { return a.Received == 0 || a.Received-a.At > activity.MaxDelay }
 
 // Of returns the traffic of a gate. It is valid until the next call of Follow.
 func (u *Usage) Of(gate uint64) Traffic { return u.gates[gate] }
@@ -68,36 +68,41 @@ func (u *Usage) arrivedFor(s session, zone attendance.Zone) map[uint64]bool {
 }
 
 // hasArrivalOf reports whether one of the users has an arrival in the list.
-func hasArrivalOf(list []Arrival, users []uint64) bool {
-	return slices.ContainsFunc(list, func(a Arrival) bool { return slices.Contains(users, a.UserID) })
+func hasArrivalOf(list []Scan, users []uint64) bool {
+	return slices.ContainsFunc(list, func(a Scan) bool { return slices.Contains(users, a.UserID) })
 }
 
 // arrivalsIn returns the arrivals within s, ascending.
-func (t Traffic) arrivalsIn(s attendance.Span) (all []Arrival) {
-	for _, day := range slices.Sorted(maps.Keys(t.arrivals)) {
-		all = append(all, within(t.arrivals[day], s)...)
+func (t Traffic) arrivalsIn(s attendance.Span) []Scan { return t.arrivals.in(s) }
+
+// scansByDay contains the scans of the last days that had any. Each list is ascending.
+type scansByDay map[attendance.Day][]Scan
+
+// in returns the scans within s, ascending.
+func (m scansByDay) in(s attendance.Span) (all []Scan) {
+	for _, day := range slices.Sorted(maps.Keys(m)) {
+		all = append(all, within(m[day], s)...)
 	}
 	return all
 }
 
 // within returns the part of an ascending list that lies within s.
-func within(list []Arrival, s attendance.Span) []Arrival {
-	first := arrivalsBefore(list, s.From)
-	return list[first:max(first, arrivalsBefore(list, s.Until))]
+func within(list []Scan, s attendance.Span) []Scan {
+	first := scansBefore(list, s.From)
+	return list[first:max(first, scansBefore(list, s.Until))]
 }
 
-// arrivalsBefore returns the number of arrivals before t in an ascending list.
-func arrivalsBefore(list []Arrival, t attendance.Millis) int {
-	n, _ := slices.BinarySearchFunc(list, t, func(a Arrival, t attendance.Millis) int { return cmp.Compare(a.At, t) })
+// scansBefore returns the number of scans before t in an ascending list.
+func scansBefore(list []Scan, t attendance.Millis) int {
+	n, _ := slices.BinarySearchFunc(list, t, func(a Scan, t attendance.Millis) int { return cmp.Compare(a.At, t) })
 	return n
 }
 
-// addArrival adds an arrival of a day, and forgets the oldest day if there are too many.
-func (t Traffic) addArrival(day attendance.Day, a Arrival) {
-	list := t.arrivals[day]
-	t.arrivals[day] = slices.Insert(list, arrivalsBefore(list, a.At+1), a)
-	if len(t.arrivals) > UsedDays+1 {
-		delete(t.arrivals, slices.Min(slices.Collect(maps.Keys(t.arrivals))))
+// add adds a scan of a day, and forgets the oldest day if there are too many.
+func (m scansByDay) add(day attendance.Day, s Scan) {
+	m[day] = slices.Insert(m[day], scansBefore(m[day], s.At+1), s)
+	if len(m) > UsedDays+1 {
+		delete(m, slices.Min(slices.Collect(maps.Keys(m))))
 	}
 }
 
@@ -130,7 +135,7 @@ func (u *Usage) rewind(tx *store.ReadTx, today attendance.Day) (seq uint64, err 
 	*u = Usage{
 		gates: make(map[uint64]Traffic), First: make(map[uint64]attendance.Millis),
 		reading:  make(map[attendance.Principal][]uint64),
-		accepted: Traffic{arrivals: make(map[attendance.Day][]Arrival)},
+		accepted: Traffic{arrivals: make(scansByDay)},
 	}
 	return seq, nil
 }
@@ -162,7 +167,7 @@ func (u *Usage) note(tx *store.ReadTx, e attendance.Event) (err error) {
 			u.noteCheckIn(e.Principal.ID, d, d.Claim)
 		case d.Badge.Kind == attendance.MachinePIN: // An administrator has accepted a machine's check-in.
 			if d.Kind == attendance.In {
-				u.accepted.addArrival(d.Day, Arrival{UserID: d.UserID, At: d.At})
+				u.accepted.arrivals.add(d.Day, Scan{UserID: d.UserID, At: d.At})
 			}
 			for _, machine := range u.reading[e.Principal] {
 				u.noteCheckIn(machine, d, 0)
@@ -209,11 +214,13 @@ func (u *Usage) noteCheckIn(gate uint64, tap attendance.Tap, received attendance
 	t := u.gates[gate]
 	if t.Users == nil {
 		t.Users, t.First = make(map[uint64]attendance.Millis), tap.At
-		t.arrivals = make(map[attendance.Day][]Arrival)
+		t.arrivals, t.departures = make(scansByDay), make(scansByDay)
 	}
+	scans := t.departures
 	if tap.Kind == attendance.In {
-		t.addArrival(tap.Day, Arrival{tap.UserID, tap.At, received})
+		scans = t.arrivals
 	}
+	scans.add(tap.Day, Scan{tap.UserID, tap.At, received})
 	t.Users[tap.UserID] = max(t.Users[tap.UserID], tap.At)
 	t.First, t.Newest = min(t.First, tap.At), max(t.Newest, tap.At)
 	t.Received = cmp.Or(received, t.Received)

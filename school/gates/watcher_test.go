@@ -137,6 +137,11 @@ func (s *school) do(verb string, d *device) {
 		s.read(d, some...)
 	case "one":
 		s.read(d, s.pupils[0][6])
+	case "out": // A pupil presses the wrong button.
+		scan := attendance.CheckIn{Badge: pinOf(s.pupils[0][6]), Kind: attendance.Out}
+		scan.ClientTime, scan.ClaimTrusted = s.Now(), true
+		d.unsent = append(d.unsent, scan)
+		s.call(d)
 	case "excuse":
 		days := attendance.Dates{First: s.Today(), Last: s.Today()}
 		s.Put(attendance.Note{UserID: s.pupils[0][6], Dates: days, Code: attendance.Sick, State: attendance.Approved})
@@ -251,6 +256,8 @@ func TestSilenceProvesNoAbsence(t *testing.T) {
 			monday + "29:35 one main; 29:40 off main; 30:10 on main; 30:45 most main; 32:01", "?A"},
 		{"it returns shortly before the second class", "06:30 one main; 06:33 off main; 06:50 on main; " +
 			"06:55 most main; 08:01", "??"},
+		{"its only scan before the failure is a check-out",
+			"06:30 out main; 06:44 off main; 06:48 on main; 06:55 most main; 08:01", "??"},
 		{"it sleeps shortly before they usually come",
 			monday + "30:20 one main; 30:22 off main; 30:40 on main; 31:30 most main; 32:01", "??"},
 		{"it sleeps while they usually come",
