@@ -69,7 +69,7 @@ func (f *JudgeInput) lastExit(t Millis) (last exit, ok bool) {
 			e, applies := f.reopened(day).exitOn(day, n)
 			isCurrent := day == today || t < f.Zone.At(day, e.session.End+e.session.Closes+1)
 			if applies && isCurrent && last.From <= e.From && e.From <= t {
-				e.rank = n.rank(fact.Seq)
+				e.rank = n.Precedence(fact.Seq)
 				last, ok = e, true
 			}
 		}

@@ -135,7 +135,7 @@ func (f *JudgeInput) excusals(day Day, number uint8) (all []excusal) {
 		}
 
 		x := excusal{n, n.hours()}
-		x.Rank = n.rank(f.Entered[i].Seq)
+		x.Rank = n.Precedence(f.Entered[i].Seq)
 		if x.HasHours() {
 			// Skip a note whose hours lie entirely outside the session.
 			if s := f.Sessions(day)[number-1]; x.hours.from >= s.End || x.hours.until <= s.Start {

@@ -268,7 +268,7 @@ func (f *JudgeInput) notesOf(s DatedSession, state NoteState) (all []excusal) {
 			n, ok = f.NoteOn(n, s.Day, s.Number)
 		}
 		if ok {
-			n.Rank = n.rank(fact.Seq)
+			n.Rank = n.Precedence(fact.Seq)
 			all = append(all, excusal{n, n.hours()})
 		}
 	}

@@ -188,9 +188,9 @@ func (n *Note) PlaceUntil() {
 	}
 }
 
-// rank returns the note's precedence among overlapping notes: n.Rank if it is set, and otherwise seq, the seq of the
+// Precedence returns the note's rank among overlapping notes: n.Rank if it is set, and otherwise seq, the seq of the
 // note's last change.
-func (n *Note) rank(seq uint64) uint64 { return cmp.Or(n.Rank, seq) }
+func (n *Note) Precedence(seq uint64) uint64 { return cmp.Or(n.Rank, seq) }
 
 // Entered returns the note without the fields that the state machine sets, and without Rest.
 func (n Note) Entered() Note {
@@ -227,7 +227,7 @@ func (n Note) RankAfter(changed Note, seq, next uint64) uint64 {
 	}
 	n.Until, n.Text = changed.Until, changed.Text
 	if n.withLastOf(changed).Entered() == changed.Entered() {
-		return n.rank(seq)
+		return n.Precedence(seq)
 	}
 	return next
 }

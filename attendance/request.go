@@ -84,14 +84,14 @@ func (f *JudgeInput) Recorded(request Fact, day Day, session uint8) Code {
 	var rank uint64
 	for _, fact := range f.Entered {
 		other, _ := fact.Content.(Note)
-		if !other.excuses() || other.Yields || fact.ID == request.ID || other.rank(fact.Seq) < rank {
+		if !other.excuses() || other.Yields || fact.ID == request.ID || other.Precedence(fact.Seq) < rank {
 			continue
 		}
 		// An older note counts once it is changed, as when a teacher extends it, provided that it agrees with n.
 		isNewer := other.Origin(fact.ID) > n.Origin(request.ID) || (fact.Seq > request.Seq && other.Code == n.Code)
 		part, applies := f.NoteOn(other, day, session)
 		if applies && part.hours().contains(asked.hours()) && (isNewer || n.State != Requested) {
-			code, rank = other.Code, other.rank(fact.Seq)
+			code, rank = other.Code, other.Precedence(fact.Seq)
 		}
 	}
 	return code

@@ -1,10 +1,6 @@
 package fsm
 
-import (
-	"cmp"
-
-	"github.com/hadir-school/hadir/attendance"
-)
+import "github.com/hadir-school/hadir/attendance"
 
 // This file applies what can happen to a request for leave besides a decision about all of its days: it is divided, a
 // guardian withdraws it, or a letter reopens it. A request is stored as an attendance.Note.
@@ -40,7 +36,7 @@ func (a *applier) divideNote(old, f attendance.Fact, rests []attendance.Note) (a
 
 	// Days that were approved before keep their precedence, so that their attendance codes stay the same.
 	if n, _ := f.Content.(attendance.Note); n.State == attendance.Approved && before.State == attendance.Approved {
-		n.Rank = cmp.Or(before.Rank, old.Seq)
+		n.Rank = before.Precedence(old.Seq)
 		f.Content = n
 	}
 	return a.saveFact(attendance.FactUpdated, f)
