@@ -27,6 +27,18 @@ func parse(text string) (days []attendance.Letters) {
 	return days
 }
 
+func TestOrderByMissedPutsUnknownAfterNothingMissed(t *testing.T) {
+	pupil := func(id uint64, days string) *Pupil {
+		var p Pupil
+		p.ID, p.Tally = id, recap.TallyOf(0, parse(days), nil)
+		return &p
+	}
+	unknown, present := pupil(1, "U U"), pupil(2, "H H")
+	if ByMissed.compare(present, unknown) >= 0 {
+		t.Error("a pupil without a known day ranks with those who missed 0 %")
+	}
+}
+
 func TestStreakSkipsDaysWithoutADecidedCode(t *testing.T) {
 	for days, want := range map[string][2]int{ // the longest, and the running one
 		"":                  {0, 0},

@@ -125,12 +125,11 @@ func (o Order) code() attendance.Code {
 
 // figure returns the pupil's value that the order compares. The highest value comes first.
 func (o Order) figure(p *Pupil) int {
-	const millionths = 1_000_000 // They separate shares with the same percentage.
 	switch o {
 	case ByLate, BySick, ByExcused, ByAbsent, ByUnknown:
 		return int(p.Totals[o.code()])
 	case ByMissed:
-		return p.rule.counted(p.Rated).Rate(millionths)
+		return recap.Tally{Rated: p.rule.counted(p.Rated)}.Rank()
 	case ByPresent:
 		return p.Rank()
 	case ByStreak:
