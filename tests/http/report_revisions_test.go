@@ -254,6 +254,28 @@ func TestSignedTimesheetsKeepTheirNames(t *testing.T) {
 		"Revision 2 · fingerprint ")
 }
 
+func TestSummaryOfAllStaffKeepsItsSignersOnceTheMonthIsClosed(t *testing.T) {
+	t.Parallel()
+	s := newStaffWeek(t)
+	s.typeLetterhead("place=Bogor&address=Jl.+Mawar&principal=Dra.+Lama")
+	s.must(adminID, "POST /closings", allNovember)
+	read := func() []string {
+		return []string{
+			s.signedPaper(adminID, "/timesheets?month=2026-11"),
+			s.signedWorkbook(adminID, "/api/v1/timesheets?format=xlsx&month=2026-11"),
+		}
+	}
+	signed := read()
+	wantParts(t, signed[0], "Dra. Lama", "Jl. Mawar")
+
+	s.returnOn("2026-12-03")
+	s.typeLetterhead("place=Depok&principal=Drs.+Baru")
+	if diff := cmp.Diff(signed, read()); diff != "" {
+		t.Errorf("the signed summary has changed: %s", diff)
+	}
+	wantParts(t, s.signedPaper(adminID, "/timesheets?month=2026-12"), "Drs. Baru")
+}
+
 func TestMonthEndListsMissingCheckOuts(t *testing.T) {
 	t.Parallel()
 	s := newStaffWeek(t)

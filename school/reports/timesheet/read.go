@@ -44,7 +44,8 @@ type Sheet struct {
 
 	Coverage attendance.Coverage
 
-	kept *recap.Margins // the letterhead and the signers of its revision; nil for those of the report
+	kept     *recap.Margins    // the letterhead and the signers of its revision; nil for those of the report
+	storedAt attendance.Millis // the time of that revision
 }
 
 // Status describes whether a sheet equals a revision, the stored results of a closed month. Only the sheet of a whole
@@ -352,7 +353,8 @@ func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
 	if err != nil {
 		return err
 	}
-	s.User, s.kept = printed, revisions[i].Margins
+	s.User = printed
+	s.kept, s.storedAt = revisions[i].Margins, revisions[i].Last.At
 	return nil
 }
 

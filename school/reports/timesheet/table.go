@@ -387,12 +387,25 @@ func (r Report) doubtfulNames() string {
 	return strings.Join(names, " · ")
 }
 
+// summaryMargins returns the letterhead and the signers of the summary. Once every department is closed, the summary
+// of all staff has the letterhead and the principal of the newest revision. A person without a department has no
+// revision to wait for.
+func (r Report) summaryMargins() recap.Margins {
+	signed := slices.DeleteFunc(slices.Clone(r.Sheets), func(s Sheet) bool { return len(s.Groups) == 0 })
+	if r.GroupID != 0 || len(signed) == 0 || slices.ContainsFunc(signed, func(s Sheet) bool { return s.kept == nil }) {
+		return r.Margins
+	}
+	newest := slices.MaxFunc(signed, func(a, b Sheet) int { return cmp.Compare(a.storedAt, b.storedAt) }).kept
+	return recap.Margins{School: newest.School, Letterhead: newest.Letterhead, Principal: newest.Principal}
+}
+
 // Summary returns the totals of each person.
 func (r Report) Summary(lang sheet.Language) sheet.Table {
 	l := r.layoutOf(r.Sheets, r.Totals, TotalsView, lang)
+	margins := r.summaryMargins()
 	t := sheet.Table{
 		Title: l.Text("sheet.staff.summary"), Name: r.Name, Period: r.Period(lang),
-		School: r.School, Letterhead: r.Letterhead,
+		School: margins.School, Letterhead: margins.Letterhead,
 		Columns: slices.Concat([]sheet.Column{sheet.RowNumbers(lang)}, l.person(), l.sums(r.Totals.lastKind())),
 		Len:     len(l.rows), Rules: recap.RulesNote(r.edition(), l),
 		Notes: []string{l.Text("sheet.staff.legend"), l.Text("sheet.staff.hours")},
@@ -416,10 +429,10 @@ func (r Report) Summary(lang sheet.Language) sheet.Table {
 		t.Status = l.status(r.Status)
 	}
 	if !r.IsPartial {
-		t.Signatures = []sheet.Signature{l.signature("sheet.principal", r.Principal...)}
+		t.Signatures = []sheet.Signature{l.signature("sheet.principal", margins.Principal...)}
 	}
-	if !r.IsPartial && len(r.Teachers) > 0 {
-		t.Signatures = append(t.Signatures, l.signature("sheet.staff.head", r.Teachers...))
+	if !r.IsPartial && len(margins.Teachers) > 0 {
+		t.Signatures = append(t.Signatures, l.signature("sheet.staff.head", margins.Teachers...))
 	}
 	return t
 }
