@@ -3,6 +3,7 @@ package attendance
 import (
 	"errors"
 	"slices"
+	"strings"
 )
 
 // A signed sheet prints more than its results: a letterhead, its signers, and each person's name and numbers. A
@@ -35,6 +36,31 @@ func (u User) WithLabel(l Label) User {
 	u.NIS, u.NISN = l.NIS, l.NISN
 	u.Sex, u.Role = l.Sex, l.Role
 	return u
+}
+
+// IsTypedFor reports whether a typed name and NIP belong to the staff member u. The NIPs decide if both are known.
+// Otherwise the typed name must contain the words of her name, as "Dra. Ratnasari, M.Pd." contains "Ratnasari". The
+// state machine depends on the result, so only ASCII letters may differ in case.
+func (l Label) IsTypedFor(u User) bool {
+	if u.Role == Student {
+		return false
+	}
+	if l.NIP != "" && u.NIP != "" {
+		return strings.ReplaceAll(l.NIP, " ", "") == strings.ReplaceAll(u.NIP, " ", "")
+	}
+	return strings.Contains(spacedWords(l.Name), spacedWords(u.Name))
+}
+
+// spacedWords returns the words of a name, with ASCII letters in lower case and one space around each word.
+func spacedWords(name string) string {
+	lower := strings.Map(func(r rune) rune {
+		if 'A' <= r && r <= 'Z' {
+			return r - 'A' + 'a'
+		}
+		return r
+	}, name)
+	words := strings.FieldsFunc(lower, func(r rune) bool { return r == ' ' || r == '.' || r == ',' })
+	return " " + strings.Join(words, " ") + " "
 }
 
 // Fields returns pointers to the stored fields, for [EncodeRow] and [DecodeRow].

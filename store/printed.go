@@ -143,6 +143,21 @@ func (t *Tx) erasePrinted(user uint64) error {
 	return deleteAll(t.tx.Bucket(bucketPrinted), keys)
 }
 
+// EraseTypedPrincipal deletes the typed principals who had no account at the closing, and whom u turns out to be.
+func (t *Tx) EraseTypedPrincipal(u attendance.User) error {
+	var keys [][]byte
+	for k, v := range t.rows(bucketPrinted, keyPrinted(0, printedTyped, 0), idLen+1) {
+		typed, err := decodeLabel(v)
+		if err != nil {
+			return err
+		}
+		if typed.IsTypedFor(u) {
+			keys = append(keys, bytes.Clone(k))
+		}
+	}
+	return deleteAll(t.tx.Bucket(bucketPrinted), keys)
+}
+
 // DropPrinted deletes at most limit kept values whose events were deleted, and returns how many.
 func (t *Tx) DropPrinted(limit int) (int, error) {
 	var keys [][]byte

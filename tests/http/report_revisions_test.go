@@ -2,6 +2,7 @@ package http_test
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"image"
 	"image/png"
@@ -182,6 +183,28 @@ func TestErasureRemovesANameFromSignedSheets(t *testing.T) {
 	for _, path := range []string{signedSheet, signedSheet + "&revision=1", monthEnd + "/sheets"} {
 		s.wantWords(adminID, path, "#2", "#9", "!Ratnasari", "!1970", "!Siswa 03", "!surat dokter")
 	}
+}
+
+func TestErasureRemovesAPrincipalWhoHadNoAccountAtTheClosing(t *testing.T) {
+	t.Parallel()
+	s := newNovember(t)
+	s.typeLetterhead("principal=Dra.+Ratnasari,+M.Pd.&principal_nip=1970")
+	s.must(adminID, "POST /closings", allNovember)
+	s.typeLetterhead("principal=Drs.+Baru")
+	addAndErase := func(name string) {
+		var u struct{ ID uint64 }
+		created := s.must(adminID, "POST /users", fmt.Sprintf(`{"name":%q,"role":"teacher"}`, name))
+		if err := json.Unmarshal(created.body, &u); err != nil {
+			t.Fatal(err)
+		}
+		s.must(adminID, fmt.Sprint("DELETE /users/", u.ID), "")
+		s.must(adminID, fmt.Sprintf("POST /users/%d/erase", u.ID), "")
+	}
+
+	addAndErase("Ratna")
+	s.wantWords(adminID, signedSheet, "Dra. Ratnasari", "1970")
+	addAndErase("Ratnasari")
+	s.wantWords(adminID, signedSheet, "Revision 1", "!Ratnasari", "!1970")
 }
 
 func TestRevisionSaysWhoCorrectedWhat(t *testing.T) {
