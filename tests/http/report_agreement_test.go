@@ -160,6 +160,20 @@ func TestAbsenteesCountWholePupilsOnADayWithTwoSessions(t *testing.T) {
 		"Ani S/A", "0 sick (S), 0 excused (I) and 1 absent (A), of 2 pupils", "not on this list: X-2 (1).")
 }
 
+func TestAbsenteesOfAClosedMonthKeepTheCountOfTheirRelease(t *testing.T) {
+	t.Parallel()
+	for edition, want := range map[uint32]string{attendance.MinLevel: "0.5 sick (S)", attendance.Edition: "1 sick (S)"} {
+		s := newSchool(t)
+		hoursOn("2026-11-20", splitDay)(s)
+		s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-20","session":1,"code":"sick"}`)
+		s.returnOn("2026-12-01")
+		storeEdited(s, func(x *attendance.Closing) { x.Edition = edition }, func() {
+			s.must(adminID, "POST /closings", allNovember)
+		})
+		s.wantWords(adminID, "/recap/absentees?date=2026-11-20", want)
+	}
+}
+
 func TestNameOnAReportOpensADayInTheClass(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

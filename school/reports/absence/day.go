@@ -19,12 +19,10 @@ type Day struct {
 	IsWhole bool    // the caller sees all pupils on that day
 	Classes []Class // every class that the caller may see, even if it has no absentee
 
-	// Known counts the pupils whose attendance is known, and Missed those of them who are listed, by attendance code.
-	Known  int
-	Missed map[attendance.Code]int
+	Totals attendance.Totals // each pupil whose attendance is known counts as one day
 }
 
-// Class is the part of a [Day] about one class. A pupil counts in at most one of its fields.
+// Class is the part of a [Day] about one class.
 type Class struct {
 	Name      string
 	Absentees []recap.Row // sorted by name; Row.Days contains only this day
@@ -41,14 +39,23 @@ func ReadDay(ctx context.Context, s *access.Scope, day attendance.Day) (Day, err
 	}
 
 	d := Day{Day: day, School: s.Params().School, IsWhole: s.ToSeeRecaps(day.Only()).AllPupils()}
-	d.Missed = make(map[attendance.Code]int)
+	classes := recap.SchoolOf(sheets).Classes
+	isOld, err := recap.IsInOldMonth(s.ReadTx, classes, day)
+	if err != nil {
+		return Day{}, err
+	}
+	add := d.addPupil
+	if isOld {
+		add = d.addSessions
+	}
+
 	isCounted := make(map[uint64]bool) // A pupil who is in two classes counts only in the first.
-	for _, sheet := range recap.SchoolOf(sheets).Classes {
+	for _, sheet := range classes {
 		class := Class{Name: sheet.Name}
 		for _, row := range sheet.Rows {
 			if !isCounted[row.ID] && recap.IsSchoolDay(row.Days[0]) {
 				isCounted[row.ID] = true
-				d.add(&class, row)
+				add(&class, row)
 			}
 		}
 		d.Classes = append(d.Classes, class)
@@ -56,14 +63,13 @@ func ReadDay(ctx context.Context, s *access.Scope, day attendance.Day) (Day, err
 	return d, nil
 }
 
-// add counts a pupil once, whatever the number of her sessions. A pupil who has missed two sessions for different
+// addPupil counts a pupil once, whatever the number of her sessions. A pupil who has missed two sessions for different
 // reasons counts as absent rather than excused, and as excused rather than sick.
-func (d *Day) add(c *Class, row recap.Row) {
+func (d *Day) addPupil(c *Class, row recap.Row) {
 	for _, code := range []attendance.Code{attendance.Absent, attendance.Excused, attendance.Sick} {
 		if row.Rated[code] > 0 {
 			c.Absentees = append(c.Absentees, row)
-			d.Missed[code]++
-			d.Known++
+			d.Totals[code] += attendance.WholeDay
 			return
 		}
 	}
@@ -74,7 +80,18 @@ func (d *Day) add(c *Class, row recap.Row) {
 	case row.Rated.SchoolDays() == 0:
 		c.Awaited++
 	default:
-		d.Known++
+		d.Totals[attendance.Present] += attendance.WholeDay
+	}
+}
+
+// addSessions counts each session of a pupil, as the release did that closed the month; see [recap.IsInOldMonth].
+func (d *Day) addSessions(c *Class, row recap.Row) {
+	d.Totals.Add(row.Days...)
+	if row.Rated.Absences() > 0 {
+		c.Absentees = append(c.Absentees, row)
+	}
+	if row.Rated[attendance.Unknown] > 0 {
+		c.Unknown++
 	}
 }
 
@@ -113,12 +130,13 @@ func (d Day) Table(classes []Class, l sheet.Language) sheet.Table {
 func (d Day) notes(l sheet.Language) []string {
 	unknown := d.classesWith(func(c Class) int { return c.Unknown })
 	awaited := d.classesWith(func(c Class) int { return c.Awaited })
-	if d.Known == 0 && unknown == "" && awaited == "" {
+	if d.Totals.SchoolDays() == 0 && unknown == "" && awaited == "" {
 		return []string{l.Text("absence.no_school")}
 	}
 
-	notes := []string{l.Text("absence.totals",
-		d.Missed[attendance.Sick], d.Missed[attendance.Excused], d.Missed[attendance.Absent], d.Known)}
+	pupils := func(code attendance.Code) string { return l.Decimal(d.Totals[code].Days()) }
+	notes := []string{l.Text("absence.totals", pupils(attendance.Sick), pupils(attendance.Excused),
+		pupils(attendance.Absent), l.Decimal(d.Totals.SchoolDays().Days()))}
 	if unknown != "" {
 		notes = append(notes, l.Text("absence.unknown", unknown))
 	}

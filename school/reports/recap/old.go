@@ -1,6 +1,11 @@
 package recap
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
 
 // tallyEdition is the first edition of the rules (see [attendance.Edition]) whose tables take their figures from a
 // [Tally]. A month that was closed under an earlier edition is called old, and its tables stay as they were signed:
@@ -9,6 +14,7 @@ import "slices"
 //   - A name has no mark for a pupil who left the group, and in a workbook no label for a namesake.
 //   - A footnote names any number of people.
 //   - The summary has whole percentages, and counts the days of a pupil in two classes twice.
+//   - The absentees of a day count each of two sessions as half a pupil.
 const tallyEdition = 20
 
 // isOld reports whether the period of a sheet is a month that was closed before tallyEdition.
@@ -28,6 +34,24 @@ func areOld(classes []Sheet) bool {
 	isOld := func(s Sheet) bool { return s.isOld }
 	isNew := func(s Sheet) bool { return !s.isOld && !s.IsBlank() }
 	return slices.ContainsFunc(classes, isOld) && !slices.ContainsFunc(classes, isNew)
+}
+
+// IsInOldMonth reports whether some classes were closed before tallyEdition in the month of a day, and none since.
+func IsInOldMonth(tx *store.ReadTx, classes []Sheet, day attendance.Day) (isOld bool, _ error) {
+	for _, class := range classes {
+		all, err := tx.Closings(class.GroupID, day.Month())
+		if err != nil {
+			return false, err
+		}
+		if len(all) == 0 {
+			continue
+		}
+		if all[len(all)-1].Edition >= tallyEdition {
+			return false, nil
+		}
+		isOld = true
+	}
+	return isOld, nil
 }
 
 // oldTally returns the totals of a summary that was signed before tallyEdition.
