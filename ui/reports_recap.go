@@ -160,6 +160,7 @@ type Close struct {
 	MaxPeople   int    // the largest group that can be closed; 0 unless this group exceeds it
 
 	NotTaken []OpenRoll
+	Hours    []OpenHours
 }
 
 // OpenRoll is a session (a part of a school day, such as the morning) whose roll call is not taken.

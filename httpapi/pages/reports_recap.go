@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/reports/monthend"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/ui"
@@ -50,6 +51,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	var sel recap.Selection
 	var list recap.List
 	var zone siteZone
+	var openHours []ui.OpenHours
 	var seesSchool, mayClose, byName bool
 	missing := r.Incomplete() // the reasons why this node may lack check-ins
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
@@ -101,6 +103,9 @@ func readRecap(r *request, d *ui.Recap) error {
 		}
 		if err == nil && len(list.Sheets) == 1 && !d.Parts.IsDivided() {
 			err = readRevisions(tx, list.Sheets[0], sel.Revision != 0, lang, d)
+		}
+		if err == nil && len(list.Sheets) == 1 && mayClose && sel.View == recap.Days && redirectTo == "" {
+			openHours, err = readOpenHours(r, tx, list.Sheets[0])
 		}
 		return err
 	})
@@ -162,7 +167,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	}
 	if single {
 		d.Close = uiClose(list.Sheets[0], r.Kind() == access.Admin)
-		d.Close.Asks = r.status == http.StatusConflict
+		d.Close.Hours, d.Close.Asks = openHours, r.status == http.StatusConflict
 	}
 	if sel.GroupID == 0 && len(list.Sheets) > 0 {
 		d.MonthEnd = monthEndOf(sel.Days)
@@ -247,6 +252,15 @@ func uiClose(s recap.Sheet, mayRevise bool) (c ui.Close) {
 	return ui.Close{Action: recapOf(s.Selection), NeedsReason: s.HasChanged(), NotTaken: uiOpenRolls(s)}
 }
 
+// readOpenHours returns the staff on a sheet whose working time is incomplete.
+func readOpenHours(r *request, tx *access.Scope, s recap.Sheet) ([]ui.OpenHours, error) {
+	hours, err := monthend.ReadHours(r.Context(), tx, s)
+	if err != nil {
+		return nil, err
+	}
+	return uiOpenHours(tx, hours, langOf(r.Request), recapOf(s.Selection, "letters", "true")), nil
+}
+
 // uiOpenRolls returns the sessions of a sheet in which attendance was not taken. They link to their roll calls only if
 // the sheet belongs to a class that still exists.
 func uiOpenRolls(s recap.Sheet) (rolls []ui.OpenRoll) {
@@ -264,8 +278,8 @@ func uiOpenRolls(s recap.Sheet) (rolls []ui.OpenRoll) {
 	return rolls
 }
 
-// closeMonth closes the month of the group in the query. It first asks for confirmation if check-ins may be missing, or
-// if attendance was not taken in a session.
+// closeMonth closes the month of the group in the query. It first asks for confirmation if check-ins may be missing, if
+// attendance was not taken in a session, or if working time is incomplete.
 func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 	q := r.query
 	for _, name := range recapParams {
@@ -288,17 +302,17 @@ func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 		return done(recapPath, "renewed", paramsOf(sel)...).naming(named), renew(r, in, sel)
 	}
 
-	ask := stay(http.StatusConflict)
-	closeSheets := recap.CloseIfTaken
-	switch {
-	case in.text("anyway") != "":
-		closeSheets = recap.Close
-	case r.Incomplete().On(sel.Days) != 0:
-		return ask, nil
+	closed := done(recapPath, "closed", paramsOf(sel)...).naming(named)
+	if in.text("anyway") != "" {
+		_, err := recap.Close(r.Context(), r.Caller, sel, in.text("reason"))
+		return closed, err
 	}
-	_, err := closeSheets(r.Context(), r.Caller, sel, in.text("reason"))
-	if errors.Is(err, recap.ErrNotTaken) {
-		return ask, nil
+	if r.Incomplete().On(sel.Days) != 0 {
+		return stay(http.StatusConflict), nil
 	}
-	return done(recapPath, "closed", paramsOf(sel)...).naming(named), err
+	err := monthend.CloseIfComplete(r.Context(), r.Caller, sel, in.text("reason"))
+	if errors.Is(err, monthend.ErrMoreOpen) {
+		return stay(http.StatusConflict), nil
+	}
+	return closed, err
 }

@@ -309,6 +309,21 @@ func TestMonthEndListsMissingCheckOuts(t *testing.T) {
 	s.wantWords(adminID, monthEnd, "!"+texttest.Phrase(t, "monthend.no_check_out", "No check-out:"))
 }
 
+func TestClosingOneDepartmentAsksAboutMissingCheckOuts(t *testing.T) {
+	t.Parallel()
+	s := newStaffWeek(t)
+	s.callRolls(3, "2026-11-02", "2026-11-30")
+	const path = "/recap?" + staffNovember
+	s.wantWords(adminID, path+"&letters=true", "Sari No check-out: 24 November 2026.", "Close the month anyway",
+		"!"+texttest.English(t, "close.not_taken"))
+
+	wantParts(t, string(s.form(adminID, path, "", http.StatusConflict).body), `href="/people/7/days/2026-11-24?return=`)
+	s.wantWords(adminID, "/timesheets?"+staffNovember, "!Revision 1")
+	s.form(adminID, path, "anyway=on", http.StatusSeeOther)
+	s.form(adminID, path, "", http.StatusSeeOther)
+	s.wantWords(adminID, "/timesheets?"+staffNovember, "Revision 1")
+}
+
 func TestMonthEndListsDisputes(t *testing.T) {
 	t.Parallel()
 	s := newSchoolByRoll(t)

@@ -22,6 +22,19 @@ type Hours struct {
 	Doubtful   recap.NotTaken // a check-in has an inferred direction, or adds no time
 }
 
+// ReadHours returns the incomplete working time that closing one sheet would store. It returns nothing for a sheet that
+// cannot be closed now, and for a group that is no department with staff.
+func ReadHours(ctx context.Context, s *access.Scope, group recap.Sheet) ([]Hours, error) {
+	if !group.NeedsClosing() || group.IsUnfinished() {
+		return nil, nil
+	}
+	m, err := monthOf(s, group.Days, []recap.Sheet{group})
+	if err != nil || len(m.Staff) == 0 {
+		return nil, err
+	}
+	return m.appendHours(ctx, s, nil, group.GroupID)
+}
+
 // appendHours appends the staff of a department whose working time is incomplete, unless they are listed already. A
 // department without a gate and without any hours keeps attendance by roll calls, and has no check-outs to miss.
 func (m Month) appendHours(ctx context.Context, s *access.Scope, all []Hours, department uint64) ([]Hours, error) {

@@ -43,7 +43,7 @@ func monthOf(s *access.Scope, days attendance.DayRange, sheets []recap.Sheet) (M
 	return m, nil
 }
 
-// ErrMoreOpen is returned by [Close] if the month has outstanding tasks that the caller has not seen.
+// ErrMoreOpen means that a month was not closed, because it has outstanding tasks that the caller has not accepted.
 var ErrMoreOpen = errors.New("more is open than the caller has accepted")
 
 // Shown describes the page on which the caller saw the month's outstanding tasks.
@@ -73,5 +73,33 @@ func Close(ctx context.Context, c *access.Caller, days attendance.DayRange, show
 	}
 
 	_, err := recap.Close(ctx, c, recap.Selection{Days: days, View: recap.Days}, reason)
+	return err
+}
+
+// CloseIfComplete closes the month of one group like [recap.Close]. It returns ErrMoreOpen, and stores nothing, if the
+// revision would have an unknown attendance code or incomplete working time.
+func CloseIfComplete(ctx context.Context, c *access.Caller, sel recap.Selection, reason string) error {
+	var hours []Hours
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		if !s.MayCloseMonth() { // Package recap refuses the caller below.
+			return nil
+		}
+		sheets, err := recap.ReadEach(s, sel, ctx.Err)
+		if err != nil {
+			return err
+		}
+		hours, err = ReadHours(ctx, s, sheets[0])
+		return err
+	}); err != nil {
+		return err
+	}
+	if len(hours) > 0 {
+		return ErrMoreOpen
+	}
+
+	_, err := recap.CloseIfTaken(ctx, c, sel, reason)
+	if errors.Is(err, recap.ErrNotTaken) {
+		return ErrMoreOpen
+	}
 	return err
 }
