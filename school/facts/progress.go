@@ -1,12 +1,12 @@
 package facts
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 // This file determines where each day of a leave request stands, and decides some of its days. One rule covers closed
@@ -210,7 +210,7 @@ func hasClosedDay(s *access.Scope, n attendance.Note, spans []Span) (bool, error
 type Decision struct {
 	attendance.Dates
 	Approves bool
-	Reason   string // replaces the text of approved days; required in a closed month
+	Reason   string // is appended to the text of approved days; required in a closed month
 }
 
 // DecideDays stores a decision about a request, unless the request has changed since the caller read it at seq. The
@@ -233,7 +233,7 @@ func DecideDays(ctx context.Context, c *access.Caller, key string, id, seq uint6
 	}
 	part.State = attendance.Refused
 	if d.Approves {
-		part.State, part.Text = attendance.Approved, cmp.Or(d.Reason, part.Text)
+		part.State, part.Text = attendance.Approved, withReason(part.Text, d.Reason)
 	}
 	if err := attendance.CheckText("text", part.Text, attendance.MaxText); err != nil {
 		return err
@@ -241,6 +241,23 @@ func DecideDays(ctx context.Context, c *access.Caller, key string, id, seq uint6
 	// A higher seq could name a later version than the one whose permissions are checked.
 	_, err = decide(ctx, c, key, old, attendance.PutFact{ID: id, Seq: min(seq, old.Seq), Content: part})
 	return err
+}
+
+// withReason returns the sender's remark, followed by the reason for a decision. If both do not fit into a note, the
+// remark loses its end.
+func withReason(remark, reason string) string {
+	if remark == "" || reason == "" {
+		return remark + reason
+	}
+	const separator = " · "
+	room := attendance.MaxText - len(separator) - len(reason)
+	if len(remark) <= room {
+		return remark + separator + reason
+	}
+	if room <= len("…") {
+		return reason
+	}
+	return input.Shorten(remark, room-len("…")) + separator + reason
 }
 
 // dividedPart returns what a change affects if it divides a note: both versions of the days that the note keeps. The

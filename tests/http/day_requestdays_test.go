@@ -63,6 +63,22 @@ func TestTeacherDecidesTheOpenMonthAndAnAdministratorTheClosedOne(t *testing.T) 
 	wantNone(t, mother.open("/family", http.StatusOK, november+". Approved."), "Waiting for", "Surat")
 }
 
+func TestReasonForAClosedMonthFollowsTheParentsRemark(t *testing.T) {
+	t.Parallel()
+	for remark, want := range map[string]string{
+		"demam": "demam · Surat", strings.Repeat("é", 150): strings.Repeat("é", 144) + "… · Surat",
+	} {
+		s, mother := newFamily(t)
+		s.setClock(dec1, "09:00")
+		s.must(adminID, "POST /closings", `{"group_id":1,"month":"2026-11"}`)
+		mother.post(anisReport, otherDates+"code=sick&first="+nov30+"&last="+nov30+"&text="+remark, http.StatusOK)
+
+		path, body := s.buttonOf(s.page(adminID, "/reviews"), "approved")
+		s.form(adminID, path, body+"&text=Surat", http.StatusSeeOther)
+		wantParts(t, string(s.must(adminID, "GET /notes/1", "").body), `"text":"`+want+`"`, `"state":"approved"`)
+	}
+}
+
 func TestUndoOfAPartialApprovalRequestsNoDayTwice(t *testing.T) {
 	t.Parallel()
 	s, _ := newReportIntoAClosedMonth(t)
