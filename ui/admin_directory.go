@@ -21,6 +21,9 @@ type People struct {
 	IDs string // the ranges of user ids to which the list is limited; "" for everyone
 }
 
+// AdjustFrame implements [FramedPage].
+func (People) AdjustFrame(f *Frame) { f.MarkSnapshot(true) }
+
 // HasLeavers reports whether the page lists a deactivated person.
 func (p People) HasLeavers() bool {
 	return slices.ContainsFunc(p.Rows, func(r PersonRow) bool { return !r.Active && !r.Erased })

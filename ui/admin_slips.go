@@ -14,6 +14,9 @@ type Slips struct {
 	Parts       PrintParts
 }
 
+// ShowsSecret implements [SecretPage].
+func (Slips) ShowsSecret() {}
+
 // Slip is one person's user name and password, for printing.
 type Slip struct {
 	Name, Class, Login, Password string

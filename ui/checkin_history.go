@@ -25,6 +25,9 @@ type History struct {
 	First bool   // this is the first page
 }
 
+// AdjustFrame implements [FramedPage].
+func (History) AdjustFrame(f *Frame) { f.MarkSnapshot(true) }
+
 // LeaveButtons returns the links that open the dialog for a request for leave.
 func (History) LeaveButtons() LeaveButtons { return LeaveButtons{Path: "/history"} }
 

@@ -31,6 +31,9 @@ type Home struct {
 	Decisions []LeaveRequest
 }
 
+// AdjustFrame implements [FramedPage].
+func (h Home) AdjustFrame(f *Frame) { f.Here = h.Prefix() + f.Here }
+
 // Prefix returns the beginning of the paths that the page requests.
 func (h Home) Prefix() string {
 	if h.Node == "" {

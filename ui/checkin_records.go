@@ -23,6 +23,9 @@ type Records struct {
 	Totals RecordTotals
 }
 
+// AdjustFrame implements [FramedPage].
+func (r Records) AdjustFrame(f *Frame) { f.MarkSnapshot(!r.IsLive()) }
+
 // IsLive reports whether new check-ins appear on the page.
 func (r Records) IsLive() bool { return r.Part != "" }
 

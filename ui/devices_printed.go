@@ -50,6 +50,9 @@ type PrintedCards struct {
 	Plain, Classed string // addresses of the page without and with the class on the cards
 }
 
+// ShowsSecret implements [SecretPage].
+func (PrintedCards) ShowsSecret() {}
+
 // PrintedCard is one card on a sheet.
 type PrintedCard struct {
 	User    uint64

@@ -12,3 +12,6 @@ type Reissue struct {
 	Card    PrintedCard
 	HasChip bool // the pupil also has a card for a reader
 }
+
+// ShowsSecret implements [SecretPage].
+func (Reissue) ShowsSecret() {}

@@ -34,6 +34,9 @@ type Tokens struct {
 	UsesGate bool // pupils check in at a gate, or a device takes check-ins anyway
 }
 
+// ShowsSecret implements [SecretPage].
+func (Tokens) ShowsSecret() {}
+
 // AddsMachine reports whether the form is that of a machine. The page has one form at a time.
 func (t Tokens) AddsMachine() bool { return t.Scope == "machine" }
 

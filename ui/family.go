@@ -23,6 +23,9 @@ type FamilyEntry struct {
 	OffersKey bool
 }
 
+// ShowsSecret implements [SecretPage].
+func (FamilyEntry) ShowsSecret() {}
+
 // FamilyProblem is the page of an error for a guardian.
 type FamilyProblem struct {
 	Status     int

@@ -14,3 +14,6 @@ type FamilyKey struct {
 	Inputs
 	Code string
 }
+
+// ShowsSecret implements [SecretPage].
+func (FamilyKey) ShowsSecret() {}

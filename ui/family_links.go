@@ -24,6 +24,9 @@ type GuardianLinks struct {
 	IsLocal bool
 }
 
+// ShowsSecret implements [SecretPage].
+func (GuardianLinks) ShowsSecret() {}
+
 // UnlockForm is the button that unlocks one link.
 type UnlockForm struct {
 	LinkSlip

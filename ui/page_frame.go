@@ -57,6 +57,15 @@ type Frame struct {
 	FormPage string
 }
 
+// FramedPage is the view of a page that needs a change to its frame.
+type FramedPage interface {
+	// AdjustFrame changes the frame, before the health status is added to it.
+	AdjustFrame(f *Frame)
+}
+
+// MarkSnapshot sets Snapshot, unless the page is the response to a form, and so is not safe to reload.
+func (f *Frame) MarkSnapshot(isSnapshot bool) { f.Snapshot = isSnapshot && f.Here != "" }
+
 // NavItem is a tab. Its key selects the text and the icon.
 type NavItem struct{ Key, Href string }
 

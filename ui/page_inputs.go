@@ -18,8 +18,8 @@ type Inputs struct {
 // OwnInputs returns the inputs of the page that embeds them, for its handler to fill.
 func (in *Inputs) OwnInputs() *Inputs { return in }
 
-// IsStale returns Stale, for a caller that does not know the type of the page.
-func (in Inputs) IsStale() bool { return in.Stale }
+// AdjustFrame implements [FramedPage]. The remark about outdated data must end with the outage.
+func (in Inputs) AdjustFrame(f *Frame) { f.MarkSnapshot(in.Stale) }
 
 // IsPicked reports whether the form was submitted with the box pick.ID checked.
 func (in Inputs) IsPicked(id any) bool { return in.Values.Has(fmt.Sprint("pick.", id)) }

@@ -2,15 +2,4 @@ package ui
 
 // SecretPage is the data of a page that can show a credential: a password, a key, a token, the code of a card or the
 // link of a guardian. Such a page is never compressed, because its compressed size could reveal the secret.
-type SecretPage interface{ showsSecret() }
-
-func (AddServer) showsSecret()     {}
-func (FamilyEntry) showsSecret()   {}
-func (FamilyKey) showsSecret()     {}
-func (GuardianLinks) showsSecret() {}
-func (PrintedCards) showsSecret()  {}
-func (RecoverySheet) showsSecret() {}
-func (Reissue) showsSecret()       {}
-func (SignIn) showsSecret()        {}
-func (Slips) showsSecret()         {}
-func (Tokens) showsSecret()        {}
+type SecretPage interface{ ShowsSecret() }

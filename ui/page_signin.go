@@ -7,6 +7,17 @@ type SignIn struct {
 	Next      string // URL of the page that follows; "" for the user's first page
 	IsUnsaved bool   // a form was sent without a session
 	Accounts  []Account
+
+	OfferedLogin string // the login name in the page's URL
+}
+
+// ShowsSecret implements [SecretPage].
+func (SignIn) ShowsSecret() {}
+
+// AdjustFrame implements [FramedPage].
+func (s SignIn) AdjustFrame(f *Frame) {
+	f.User = nil // Another user may be signed in.
+	f.HereParams = map[string]string{"next": s.Next, "login": s.OfferedLogin}
 }
 
 // Account is an account that the sign-in page of a demo offers.

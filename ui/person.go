@@ -28,6 +28,9 @@ type PersonPage struct {
 	MayManage bool
 }
 
+// AdjustFrame implements [FramedPage].
+func (PersonPage) AdjustFrame(f *Frame) { f.MarkSnapshot(true) }
+
 // IsPupil reports whether the person is a pupil.
 func (p PersonPage) IsPupil() bool { return p.Person.Role == "student" }
 

@@ -96,6 +96,9 @@ type MonthEnd struct {
 	TooLarge    bool   // the month is too large to download as one file
 }
 
+// AdjustFrame implements [FramedPage].
+func (MonthEnd) AdjustFrame(f *Frame) { f.MarkSnapshot(true) }
+
 // Groups returns the number of groups that are closed, or can be.
 func (m MonthEnd) Groups() int { return m.Closed + m.Waiting }
 

@@ -31,6 +31,9 @@ type PupilTable struct {
 	Excel, Weeks string
 }
 
+// AdjustFrame implements [FramedPage].
+func (PupilTable) AdjustFrame(f *Frame) { f.MarkSnapshot(true) }
+
 // Option is a link that selects what a page shows.
 type Option struct {
 	Name, Href string

@@ -59,6 +59,9 @@ type Recap struct {
 	MonthEnd string
 }
 
+// AdjustFrame implements [FramedPage].
+func (Recap) AdjustFrame(f *Frame) { f.MarkSnapshot(true) }
+
 // HasDigest reports whether a phone shows the digest in place of the sheets.
 func (r Recap) HasDigest() bool { return r.Digest != nil }
 

@@ -131,6 +131,9 @@ type Weeks struct {
 	Partial  bool         // days are missing that the user may not see
 }
 
+// AdjustFrame implements [FramedPage].
+func (Weeks) AdjustFrame(f *Frame) { f.MarkSnapshot(true) }
+
 // ClassWeeks is a row of Weeks.
 type ClassWeeks struct {
 	Link

@@ -36,6 +36,9 @@ type Timesheets struct {
 	Previous, Next, All, Letters string
 }
 
+// AdjustFrame implements [FramedPage].
+func (Timesheets) AdjustFrame(f *Frame) { f.MarkSnapshot(true) }
+
 // TimesheetTab selects whose timesheets are shown.
 type TimesheetTab struct {
 	// Link has no name in the tab for the user's own sheet, and in the tab for all staff.

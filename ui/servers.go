@@ -138,6 +138,9 @@ type AddServer struct {
 	Local bool
 }
 
+// ShowsSecret implements [SecretPage].
+func (AddServer) ShowsSecret() {}
+
 // RemoveServer is the page that asks before a server is removed.
 type RemoveServer struct {
 	Inputs

@@ -77,6 +77,9 @@ type RecoverySheet struct {
 	Servers []BackupServer
 }
 
+// ShowsSecret implements [SecretPage].
+func (RecoverySheet) ShowsSecret() {}
+
 // SheetKey is a backup key, split into groups of characters.
 type SheetKey struct {
 	ID     string

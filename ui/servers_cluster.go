@@ -26,6 +26,9 @@ type Cluster struct {
 	Servers *Servers // for administrators outside of a demo; else nil
 }
 
+// AdjustFrame implements [FramedPage]. The page's live content shows the cluster's status.
+func (Cluster) AdjustFrame(f *Frame) { f.Pulse.OnlyTime = true }
+
 // Node is one node of the cluster.
 type Node struct {
 	Name      string

@@ -9,3 +9,6 @@ type Replicas struct {
 	Names   map[uint64]string // by user id; the stream's events contain only ids
 	Visitor uint64            // the pupil of the one-click sign-in; 0 if there is none
 }
+
+// AdjustFrame implements [FramedPage]. The page's live content shows the cluster's status.
+func (Replicas) AdjustFrame(f *Frame) { f.Pulse.OnlyTime = true }

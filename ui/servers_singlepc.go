@@ -29,6 +29,12 @@ type SinglePC struct {
 	IsTimeKnown bool
 }
 
+// AdjustFrame implements [FramedPage]. The page's content shows the whole health status.
+func (SinglePC) AdjustFrame(f *Frame) {
+	f.Pulse.OnlyTime, f.Pulse.ListsWarnings = true, false
+	f.IsCopy = false
+}
+
 // Check is the state of a row of SinglePC.
 type Check struct {
 	State string // selects the text pc.ROW.STATE

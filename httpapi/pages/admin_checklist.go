@@ -93,7 +93,7 @@ func (s *Site) checklistRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readChecklists)
 	return []auth.Route{
 		get(checklistPath, access.Admins, p.show),
-		post(checklistPath, access.Admins, p.form(setAside[ui.Checklists](checklistPath))),
+		post(checklistPath, access.Admins, p.form(s.setAside[ui.Checklists](checklistPath))),
 		post(checklistPath+"/gate", access.Admins, p.form(setSwitch[ui.Checklists](settings.Gate, checklistPath))),
 		post(checklistPath+"/staff", access.Admins,
 			p.form(setSwitch[ui.Checklists](settings.StaffAttendance, checklistPath))),
@@ -102,11 +102,11 @@ func (s *Site) checklistRoutes() []auth.Route {
 
 // setAside returns an action that skips the step named in the field "aside", or resumes the step named in the field
 // "resume". It then redirects to path. In the checklist of a new school year, names begin with the year: 2027.cards.
-func setAside[T any](path string) action[T] {
+func (s *Site) setAside[T any](path string) action[T] {
 	return func(r *request, in *form, _ *T) (next, error) {
 		name := cmp.Or(in.text("aside"), in.text("resume"))
 		var lists ui.Checklists
-		if err := r.readState(func(tx *access.Scope) error { return r.site.readLists(tx, &lists) }); err != nil {
+		if err := r.readState(func(tx *access.Scope) error { return s.readLists(tx, &lists) }); err != nil {
 			return nil, err
 		}
 
@@ -228,18 +228,6 @@ func endsOn(st ui.Step, path string) bool {
 	own, _, _ = strings.Cut(own, "?")
 	result, hasResult := resultPaths[own]
 	return path == own || (hasResult && isBelow(path, result))
-}
-
-// endsTask reports whether the page shows that an action has succeeded. If a printout is split into parts, only the
-// last part counts.
-func (r *request) endsTask() bool {
-	if r.inputs == nil {
-		return false
-	}
-	if r.parts.IsDivided() {
-		return r.parts.Next() == ""
-	}
-	return r.inputs.Form.Done != ""
 }
 
 // addNextStep adds a link to the checklist's next step, if the page belongs to a step that the administrator has begun

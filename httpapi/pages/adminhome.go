@@ -23,7 +23,7 @@ func (s *Site) adminHomeRoutes() []auth.Route {
 	return []auth.Route{
 		get(adminPath, access.Admins, showAfter(p, leaversSettled)),
 		part(adminPath+"/today", access.Admins, newPage(s, "", s.readLiveFigures).part("schooltoday")),
-		post(adminPath+"/aside", access.Admins, p.form(setAside[ui.AdminHome](adminPath))),
+		post(adminPath+"/aside", access.Admins, p.form(s.setAside[ui.AdminHome](adminPath))),
 		post(adminPath+"/new-rules", access.Admins, p.form(confirmNewRules)),
 		post(adminPath+"/leavers", access.Admins, p.form(settleLeavers)),
 	}

@@ -121,7 +121,7 @@ func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
 	if err != nil || !d.Counsels {
 		return err
 	}
-	return readFirstAtRisk(r, d)
+	return s.readFirstAtRisk(r, d)
 }
 
 // readFirstRoll reads the first roll call that the teacher has yet to take today. It applies only in a school without a
@@ -220,8 +220,8 @@ func readTodaysTeaching(r *request, d *ui.Agenda) error {
 }
 
 // readFirstAtRisk reads the pupils who most exceed this semester's limits for absence and lateness.
-func readFirstAtRisk(r *request, d *ui.Agenda) error {
-	list, err := r.reports().Pupils(r.Context(), r.query)
+func (s *Site) readFirstAtRisk(r *request, d *ui.Agenda) error {
+	list, err := newRiskReader(r, s.Past).Pupils(r.Context(), r.query)
 	d.RiskProgress = progressOfReport(err)
 	if d.RiskProgress != nil {
 		return nil

@@ -108,7 +108,7 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 	if err != nil {
 		return err
 	}
-	return readOutlook(r, today, d)
+	return s.readOutlook(r, today, d)
 }
 
 // readWaiting reads the caller's open tasks: classes whose roll call is due, and leave requests. The primary button
@@ -144,9 +144,9 @@ const trendWeeks, trendWeeksBack = 6, 10
 
 // readOutlook reads the number of pupils at risk (absent or late too often), and the weekly trend. It reads every
 // pupil, so it runs only for the whole page, not for a refresh.
-func readOutlook(r *request, today attendance.Day, d *ui.Dashboard) error {
+func (s *Site) readOutlook(r *request, today attendance.Day, d *ui.Dashboard) error {
 	first := today - attendance.Day(today.Weekday()) - 7*(trendWeeksBack-1) // the Monday of the oldest week
-	o, err := r.reports().Outlook(r.Context(), first, today)
+	o, err := newRiskReader(r, s.Past).Outlook(r.Context(), first, today)
 	d.RiskProgress = progressOfReport(err)
 	if d.RiskProgress != nil {
 		return nil

@@ -270,7 +270,7 @@ func afterButton(back, what string) next {
 }
 
 // excuseButton enters an approved note for the day of a row.
-func excuseButton(r *request, in *form, _ *noData) (next, error) {
+func excuseButton(r *request, in *form, _ *noView) (next, error) {
 	back, errBack := in.back()
 	user, err := r.PathID()
 	if err := cmp.Or(errBack, err); err != nil {
@@ -288,7 +288,7 @@ func excuseButton(r *request, in *form, _ *noData) (next, error) {
 
 // setNoteState changes the state of the note in the path, for example to approve a request. The field seq identifies
 // the version of the note that the user has seen. A decision about only some days of a request names them.
-func setNoteState(r *request, in *form, _ *noData) (next, error) {
+func setNoteState(r *request, in *form, _ *noView) (next, error) {
 	back, errBack := in.back()
 	id, errID := r.PathID()
 	seq, errSeq := in.number("seq", 63)
@@ -307,7 +307,7 @@ func setNoteState(r *request, in *form, _ *noData) (next, error) {
 }
 
 // checkInByHand checks the person in the path in or out now. Like any check-in, it needs no quorum.
-func (s *Site) checkInByHand(r *request, in *form, _ *noData) (next, error) {
+func (s *Site) checkInByHand(r *request, in *form, _ *noView) (next, error) {
 	back, errBack := in.back()
 	user, err := r.PathID()
 	if err := cmp.Or(errBack, err); err != nil {

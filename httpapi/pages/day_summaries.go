@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/risk"
 	"github.com/hadir-school/hadir/ui"
@@ -16,10 +17,10 @@ import (
 // exceed the school's limits for absence or lateness), and the weekly trend. A sheet (recap.Sheet) is a group's report
 // for a period.
 
-// reports returns the reader that computes the pupils at risk and the weekly totals for the caller.
-func (r *request) reports() risk.Reader {
+// newRiskReader returns the reader that computes the pupils at risk and the weekly totals for the caller.
+func newRiskReader(r *request, index *past.Index) risk.Reader {
 	return risk.Reader{
-		Caller: r.Caller, How: r.latest(), Past: r.site.Past, Rule: risk.SchoolRule, MaxNewCodes: codesPerReport,
+		Caller: r.Caller, How: r.latest(), Past: index, Rule: risk.SchoolRule, MaxNewCodes: codesPerReport,
 	}
 }
 

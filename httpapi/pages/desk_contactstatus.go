@@ -205,7 +205,7 @@ func (s *Site) readOwnContactStatuses(tx *access.Scope, t *contactStatuses) erro
 }
 
 // answerButton handles the buttons of an open item: send the message, discard it, or record that the parents were told.
-func (s *Site) answerButton(r *request, in *form, _ *noData) (next, error) {
+func (s *Site) answerButton(r *request, in *form, _ *noView) (next, error) {
 	back, errBack := in.back()
 	user, errUser := r.PathID()
 	day, errDay := readDay(in.values, "date")

@@ -24,7 +24,7 @@ import (
 func (s *Site) cardRoutes() []auth.Route {
 	test := newPage(s, "admin", readReaderTest)
 	enrolment := newPage(s, "admin", readEnrolment, "user_id", "after")
-	owner := newPage(s, "desk", readCardOwner, "q")
+	owner := newPage(s, "desk", s.readCardOwner, "q")
 	return []auth.Route{
 		get(cardsPath, access.Admins, newPage(s, "admin", readCards).show),
 		get(cardsPath+readerPath, access.Admins, test.show), // before {id}, which would match
@@ -34,7 +34,7 @@ func (s *Site) cardRoutes() []auth.Route {
 		get(cardsPath+"/{id}", access.Admins, enrolment.show),
 		post(cardsPath+"/{id}", access.Admins, enrolment.form(enrol)),
 		get(deskPath+"/cards/{id}", access.FrontDesk, owner.show),
-		post(deskPath+"/cards/{id}", access.FrontDesk, owner.form(linkCard)),
+		post(deskPath+"/cards/{id}", access.FrontDesk, owner.form(s.linkCard)),
 	}
 }
 
@@ -207,7 +207,7 @@ func queriedMember(r *request) (uint64, error) {
 
 // readCardOwner reads the page on which staff search for the owner of an unknown card. The id in the path is the event
 // of the rejected check-in.
-func readCardOwner(r *request, d *ui.CardOwner) error {
+func (s *Site) readCardOwner(r *request, d *ui.CardOwner) error {
 	d.Query = strings.TrimSpace(r.query.Text("q"))
 	seq, err := r.PathID()
 	if err := cmp.Or(err, r.query.Done()); err != nil {
@@ -215,7 +215,7 @@ func readCardOwner(r *request, d *ui.CardOwner) error {
 	}
 	return r.Find(r.Context(), func(tx *access.Scope) (err error) {
 		var badge attendance.Identifier
-		if d.UnknownCard, badge, err = readUnknownCard(tx, &r.site.cards, seq); err != nil {
+		if d.UnknownCard, badge, err = readUnknownCard(tx, &s.cards, seq); err != nil {
 			return err
 		}
 		text := d.Query
@@ -255,7 +255,7 @@ func readCardOwner(r *request, d *ui.CardOwner) error {
 }
 
 // linkCard assigns the badge of the check-in in the path to a user.
-func linkCard(r *request, in *form, _ *ui.CardOwner) (next, error) {
+func (s *Site) linkCard(r *request, in *form, _ *ui.CardOwner) (next, error) {
 	seq, errSeq := r.PathID()
 	user, err := in.number("user_id", 63)
 	if err := cmp.Or(errSeq, err); err != nil {
@@ -263,7 +263,7 @@ func linkCard(r *request, in *form, _ *ui.CardOwner) (next, error) {
 	}
 
 	link := people.BadgeLink{Seq: seq, User: user, Revives: in.values.Has("confirmed")}
-	replaces, err := people.LinkBadge(r.Context(), r.Caller, in.key, &r.site.cards, link)
+	replaces, err := people.LinkBadge(r.Context(), r.Caller, in.key, &s.cards, link)
 	if err != nil {
 		return nil, err
 	}

@@ -70,7 +70,7 @@ func chooseOthers(ofAll page[ui.NewBatch]) action[ui.NewBatch] {
 		for _, user := range in.pickedIDs() {
 			d.Values.Set(fmt.Sprintf("pick.%d.%d", user, group), "on")
 		}
-		return showWith(ofAll, http.StatusOK, *d), nil
+		return ofAll.showWith(http.StatusOK, *d), nil
 	}
 }
 

@@ -61,7 +61,7 @@ func enterDeparture(
 }
 
 // sendHomeButton sends the person in the path home ill, now.
-func sendHomeButton(r *request, in *form, _ *noData) (next, error) {
+func sendHomeButton(r *request, in *form, _ *noView) (next, error) {
 	back, errBack := in.back()
 	user, err := r.PathID()
 	if err := cmp.Or(errBack, err); err != nil {

@@ -48,12 +48,12 @@ func (s *Site) photoRoutes() []auth.Route {
 	return []auth.Route{
 		get(photoPath, people, user.show).FromHome(),
 		get(photoPath+".jpg", people, sendPhoto).FromHome(),
-		post(photoPath, people, uploadTo(user, addPhoto)).WithBody(maxPhotoForm).FromHome(),
+		post(photoPath, people, user.upload(s.addPhoto)).WithBody(maxPhotoForm).FromHome(),
 		post(photoPath+"/remove", people, user.form(removePhoto)).FromHome(),
 
 		get(childPhotoPath, access.Guardians, child.show).FromAnywhere(),
 		get(childPhotoPath+".jpg", access.Guardians, sendPhoto).FromAnywhere(),
-		post(childPhotoPath, access.Guardians, uploadTo(child, addPhoto)).WithBody(maxPhotoForm).FromAnywhere(),
+		post(childPhotoPath, access.Guardians, child.upload(s.addPhoto)).WithBody(maxPhotoForm).FromAnywhere(),
 		post(childPhotoPath+"/remove", access.Guardians, child.form(removePhoto)).FromAnywhere(),
 	}
 }
@@ -168,13 +168,13 @@ func sendPhoto(r *auth.Request) error {
 }
 
 // addPhoto stores the file of a form as the photo of the note in the path.
-func addPhoto[T any](r *request, in *form, _ *T) (next, error) {
+func (s *Site) addPhoto[T any](r *request, in *form, _ *T) (next, error) {
 	id, err := noteInPath(r.Request)
 	if err != nil {
 		return nil, err
 	}
 	body := r.SlowBody(photos.UploadTime)
-	err = r.site.Photos.Add(r.Context(), r.Caller, in.key, id, photos.File{
+	err = s.Photos.Add(r.Context(), r.Caller, in.key, id, photos.File{
 		Size: r.HTTP.ContentLength, Interrupt: r.InterruptBody,
 		Open: func() (io.Reader, error) { return openPhotoField(r, body) },
 	})

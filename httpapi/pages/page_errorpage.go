@@ -55,9 +55,6 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 
 var errDuplicate = errors.New("check-in is a duplicate")
 
-// ownServerKey selects the text of auth.ErrOwnServer.
-const ownServerKey = "own_server"
-
 // problemKey selects the text of a problem. It is more specific than the code if the causes need different remedies.
 // For example, an unknown time has the same code as a missing leader.
 func problemKey(p *problem.Problem) string {
@@ -71,7 +68,7 @@ func problemKey(p *problem.Problem) string {
 		return "own_password"
 	}
 	if errors.Is(p, auth.ErrOwnServer) {
-		return ownServerKey
+		return ui.OwnServerCode
 	}
 	if errors.Is(p, resend.ErrLost) {
 		return "lost_in_restore"

@@ -40,6 +40,7 @@ func (s *Site) signInURL(r *auth.Request) string {
 
 func (s *Site) readSignIn(r *request, d *ui.SignIn) error {
 	d.Login = cmp.Or(d.Login, r.query.Text("login")) // from the QR code on a printed password slip
+	d.OfferedLogin = r.HTTP.URL.Query().Get("login")
 	d.Next = cmp.Or(d.Next, s.returnURL(r.longParam("next")))
 	d.IsUnsaved = r.query.Flag("unsaved")
 	if r.IsOutside { // The buttons for a demo's accounts contain their passwords.

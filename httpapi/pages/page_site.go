@@ -95,6 +95,8 @@ type Site struct {
 	// lacks reports whether an address leads to a page that the school does not have, because a hosting provider runs
 	// its servers.
 	lacks func(href string) bool
+	// AfterTask may add to the success message of a page, before the page is sent.
+	AfterTask func(r *request) error
 }
 
 // templates are parsed once for all sites of a process.
@@ -103,6 +105,7 @@ var templates, hostedTemplates = sync.OnceValues(ui.New), sync.OnceValues(ui.New
 // New returns a Site with its templates parsed.
 func New(c Config) (*Site, error) {
 	s, parse := &Site{Config: c, lacks: func(string) bool { return false }}, templates
+	s.AfterTask = s.addNextStep
 	if c.Hosting.IsOn() {
 		s.lacks, parse = s.machinePages(), hostedTemplates
 	}
@@ -243,29 +246,8 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 	if _, p := locate(path); active != "" && !s.lacks(p.item.Href) {
 		placeIn(&f, path, hidden)
 	}
-	// Some pages adjust the frame. Snapshot marks a page that shows attendance without refreshing it.
-	switch page := page.(type) {
-	case ui.Recap, ui.MonthEnd, ui.Timesheets, ui.History, ui.PersonPage, ui.PupilTable, ui.Weeks, ui.People:
-		f.Snapshot = f.Here != ""
-	case ui.Home:
-		f.Here = page.Prefix() + f.Here
-	case ui.ErrorPage:
-		f.OffersServers = page.Code == ownServerKey
-		if status >= http.StatusInternalServerError { // Reload then retries the form with its idempotency key.
-			f.FormPage = ""
-		}
-	case ui.SignIn:
-		f.User = nil // Another user may be signed in.
-		f.HereParams = map[string]string{"next": page.Next, "login": r.HTTP.URL.Query().Get("login")}
-	case ui.Records:
-		f.Snapshot = f.Here != "" && !page.IsLive()
-	case ui.Cluster, ui.Replicas: // Their live content shows the cluster's status.
-		f.Pulse.OnlyTime = true
-	case ui.SinglePC: // Its content shows the whole health status.
-		f.Pulse.OnlyTime, f.Pulse.ListsWarnings = true, false
-		f.IsCopy = false
-	case interface{ IsStale() bool }: // Its remark about outdated data must end with the outage.
-		f.Snapshot = f.Here != "" && page.IsStale()
+	if view, ok := page.(ui.FramedPage); ok {
+		view.AdjustFrame(&f)
 	}
 	s.addVerdict(r, &f)
 	return s.send(r, status, ui.TemplateOf(page), f, page)

@@ -18,10 +18,10 @@ import (
 
 func (s *Site) pupilTableRoutes() []auth.Route {
 	who := access.Staff.About(access.People)
-	p := newPage(s, "risk", readPupilTable, risk.TableParams(withParts()...)...)
+	p := newPage(s, "risk", s.readPupilTable, risk.TableParams(withParts()...)...)
 	return []auth.Route{
 		get(atRiskPath, who, p.show).FromHome(),
-		get(atRiskPath+excelSuffix, who, p.download(openPupilTable)).FromHome(),
+		get(atRiskPath+excelSuffix, who, p.download(s.openPupilTable)).FromHome(),
 	}
 }
 
@@ -79,8 +79,8 @@ func readLabelledTable(r *request, reports risk.Reader) (*risk.Table, error) {
 }
 
 // openPupilTable returns all selected rows as an Excel file.
-func openPupilTable(r *request) (attachment, error) {
-	reports := r.reports()
+func (s *Site) openPupilTable(r *request) (attachment, error) {
+	reports := newRiskReader(r, s.Past)
 	reports.MaxNewCodes = 0 // A download cannot show its progress.
 	t, err := readLabelledTable(r, reports)
 	if err != nil {
@@ -90,9 +90,9 @@ func openPupilTable(r *request) (attachment, error) {
 }
 
 // readPupilTable reads one part of the table. While the report is still being computed, it shows the progress instead.
-func readPupilTable(r *request, d *ui.PupilTable) error {
+func (s *Site) readPupilTable(r *request, d *ui.PupilTable) error {
 	lang, choice := langOf(r.Request), r.readPartChoice()
-	reports := r.reports()
+	reports := newRiskReader(r, s.Past)
 	reports.MaxNewCodes = codesPerTable
 	t, err := readLabelledTable(r, reports)
 	if progress := progressOfReport(err); progress != nil {

@@ -452,7 +452,7 @@ func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error
 }
 
 // cameButton records that a member who was marked absent in the roll call has arrived, at the time of the button press.
-func cameButton(r *request, in *form, _ *noData) (next, error) {
+func cameButton(r *request, in *form, _ *noView) (next, error) {
 	back, errBack := in.back()
 	group, errGroup := r.PathID()
 	user, errUser := in.number("user_id", 63)

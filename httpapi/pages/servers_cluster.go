@@ -105,7 +105,7 @@ func (s *Site) transfer(r *auth.Request) error {
 	return r.Redirect(clusterPath)
 }
 
-func (s *Site) actOnDemo(r *request, in *form, _ *noData) (next, error) {
+func (s *Site) actOnDemo(r *request, in *form, _ *noView) (next, error) {
 	node, act := in.text("node"), in.text("act")
 	switch act {
 	case "kill", "freeze", "thaw", "start", "stop":
