@@ -27,7 +27,6 @@ import (
 func (s *Site) homeRoutes() []auth.Route {
 	self, result := access.SignedIn.About(access.Self), newPage[ui.Result](s, "home", nil)
 	return []auth.Route{
-		get("/", access.Browsers.About(access.Self), s.firstPage).FromHome(),
 		get(checkInPath, self, s.home).FromHome(),
 		post(checkInPath, self, result.form(s.checkIn)).ForCheckIn().FromHome(),
 		part("/today", self, newPage(s, "", readLatestToday).part("today")).FromHome(),

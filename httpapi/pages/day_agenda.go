@@ -32,6 +32,10 @@ func (s *Site) agendaRoutes() []auth.Route {
 	}
 }
 
+func (s *Site) firstPageRoutes() []auth.Route {
+	return []auth.Route{get(firstPath, access.Browsers.About(access.Self), s.firstPage).FromHome()}
+}
+
 // firstPage opens the caller's first tab, or for a guest the sign-in page.
 func (s *Site) firstPage(r *auth.Request) error {
 	if r.Caller != nil && r.HTTP.URL.Query().Has("unsaved") { // An unsaved form belongs to another user.

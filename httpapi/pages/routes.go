@@ -14,6 +14,7 @@ import (
 func (s *Site) Routes() []auth.Route {
 	table := slices.Concat(
 		// Each user has these pages.
+		s.firstPageRoutes(),
 		s.homeRoutes(),
 		s.signInRoutes(),
 		s.historyRoutes(),
