@@ -187,7 +187,7 @@ const (
 const (
 	EmptyFile    Code = "empty_file"
 	Encoding     Code = "encoding"
-	Quotes       Code = "quotes"
+	Quotes       Code = "quotes"      // line
 	Columns      Code = "columns"     // number in the line, number in the header
 	TwoColumns   Code = "two_columns" // name
 	NoHeader     Code = "no_header"
@@ -410,7 +410,7 @@ var texts = map[Code]string{
 
 	EmptyFile:    "is missing: the file has no lines",
 	Encoding:     "is not in UTF-8: save the file as XLSX or CSV UTF-8",
-	Quotes:       "has quotation marks that do not match",
+	Quotes:       "has a stray quotation mark in line %v: remove it, or save the file as XLSX",
 	Columns:      "has %v columns, and the header has %v",
 	TwoColumns:   "has two columns for %v",
 	NoHeader:     "needs the column name: title one so, or state which one it is",

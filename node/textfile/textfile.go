@@ -46,6 +46,14 @@ func Decode(file []byte) (string, error) {
 	if !isMarked && zeros > 0 && zeros != len(text)/2 {
 		return "", ErrEncoding
 	}
+	// UTF-16 needs its mark, whose byte order shows in the first character.
+	if !isMarked && zeros > 0 {
+		mark := "\xff\xfe"
+		if file[0] == 0 {
+			mark = "\xfe\xff"
+		}
+		file = []byte(mark + text)
+	}
 	if isMarked || zeros > 0 {
 		var err error
 		if text, err = decode(file); err != nil {

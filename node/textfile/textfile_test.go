@@ -32,7 +32,7 @@ func wide(order binary.AppendByteOrder, text string) string {
 func saved(text string) (files []string) {
 	for _, end := range []string{"\n", "\r\n", "\r"} {
 		text := strings.ReplaceAll(text, "\n", end)
-		files = append(files, text, "\ufeff"+text, wide(binary.LittleEndian, text),
+		files = append(files, text, "\ufeff"+text, wide(binary.LittleEndian, text), wide(binary.BigEndian, text),
 			wide(binary.LittleEndian, "\ufeff"+text), wide(binary.BigEndian, "\ufeff"+text))
 	}
 	return files

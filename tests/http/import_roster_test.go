@@ -155,22 +155,21 @@ func TestImportRefusesEachMistypedRow(t *testing.T) {
 	w.node.setUpAll(t, attendance.PutGroup{Name: "OSIS", Kind: attendance.Class}, attendance.PutGroup{Name: "osis", Kind: attendance.Class})
 	r := w.importFile(mistyped+"Ren\xe9;1\nSari;2;;;;;Osis\n", "")
 	w.wantOutcomes(r, "created, name missing, no_identifier, nis twice, created, role role, class many_classes, "+
-		"created, created, created, nip rounded, role missing, quotes, columns, nis not_word, created, "+
+		"created, created, created, nip rounded, role missing, columns, nis not_word, created, "+
 		"deactivated, role own_account, role teaches, created, class many_groups")
 	r.Warnings = slices.DeleteFunc(r.Warnings, func(n roster.Diagnostic) bool { return n.Field == "class" })
 	w.wantWarnings(r, "13 role is needed", "6 email needs the form name@domain", "9 sex is not one of: L, P",
 		"10 card is not the number of a card", "11 password is shorter than 8 characters",
-		"17 email is the same for several people")
+		"16 email is the same for several people")
 	if row := r.Items[3]; row.Line != 5 || row.Reason != "is in line 2 already" || fmt.Sprint(r.IgnoredColumns) != "[hobi]" {
 		t.Errorf("%+v, ignored %v", row, r.IgnoredColumns)
 	}
 	for line, want := range map[int]string{
 		3:  "is missing",
 		7:  `is "bos", which is neither student, teacher nor admin`,
-		14: "has quotation marks that do not match",
-		15: "has 12 columns, and the header has 11",
-		18: "belongs to a deactivated person: reactivate them first",
-		20: "cannot be student while the person is responsible for a group",
+		14: "has 12 columns, and the header has 11",
+		17: "belongs to a deactivated person: reactivate them first",
+		19: "cannot be student while the person is responsible for a group",
 	} {
 		if row := r.Items[line-2]; row.Line != line || row.Reason != want {
 			t.Errorf("line %d: %+v, want %q", line, row, want)

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
@@ -192,12 +191,11 @@ func (b *body) covers(column int, c Cell) bool {
 // check returns the error of a row, or nil.
 func (b *body) check(l Line, row Row) error {
 	why, _ := errors.AsType[invalid.Field](l.Err)
-	isDamaged := func(c Cell) bool { return strings.ContainsRune(c.Text, utf8.RuneError) }
 	formula := slices.IndexFunc(row.cells, func(c Cell) bool { return c.Kind == Formula })
 	switch {
 	case b.err != nil:
 		return b.err
-	case l.Err != nil && (why.Code != invalid.Encoding || slices.ContainsFunc(row.cells, isDamaged)):
+	case l.Err != nil && (why.Code != invalid.Encoding || slices.ContainsFunc(row.cells, Cell.isDamaged)):
 		// An undecodable character is harmless in a column that is not read.
 		return l.Err
 	case formula >= 0:

@@ -52,6 +52,8 @@ func (c Cell) IsRounded() bool {
 	return strings.Trim(digits[precision:], "0") == "" || n > 1<<53 && strconv.FormatFloat(n, 'f', 0, 64) == digits
 }
 
+func (c Cell) isDamaged() bool { return isDamaged(c.Text) }
+
 // trim removes spaces and invisible marks around a text.
 func trim(s string) string {
 	return strings.TrimFunc(s, func(r rune) bool {

@@ -1,6 +1,9 @@
 package table
 
 import (
+	"encoding/csv"
+	"errors"
+	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -8,26 +11,34 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// This file reads CSV files as schools produce them. The separator depends on the language settings of the computer, so
-// it is guessed. A stray quotation mark in one name spoils only its own line, and not the rest of the file.
+// This file reads CSV files. The separator depends on the language settings of the computer, so it is guessed.
 
 // separators are the usual separators. The first wins a tie.
 const separators = "\t;,|"
 
-// statedSeparator matches the first line by which a file states its separator to Excel.
-var statedSeparator = regexp.MustCompile(`^(?i)"?sep=([[:punct:]\t ])"?[,;\t ]*(\n|$)`)
+var (
+	// statedSeparator matches the first line by which a file states its separator to Excel.
+	statedSeparator = regexp.MustCompile(`^(?i)"?sep=([^\w"[:^print:]]|\t)"?[,;\t ]*(\n|$)`)
+	// textFormula matches a formula such as ="0012", which exports write to keep leading zeros. Without its equals
+	// sign, it is a quoted field.
+	textFormula = regexp.MustCompile(`(?m)=("(?:[\pL\pN+-][^"\n]*)?"(?:[\t;,|]|$))`)
+)
 
 // scanCSV reads text with separators.
 func (s *scanner) scanCSV(text string) error {
-	r := csvReader{text: text}
+	text = textFormula.ReplaceAllString(text, "$1")
+	var r *csvReader
 	if m := statedSeparator.FindStringSubmatch(text); m != nil {
-		r = csvReader{text: text[len(m[0]):], separator: m[1][0], line: 1}
+		r = newCSVReader("\n"+text[len(m[0]):], rune(m[1][0])) // The empty line keeps the line numbers.
 	} else {
-		r.separator = s.chooseSeparator(text)
+		r = newCSVReader(text, s.chooseSeparator(text))
 	}
 
-	for r.text != "" {
+	for {
 		l, err := r.next()
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
 		if err != nil {
 			return err
 		}
@@ -35,32 +46,31 @@ func (s *scanner) scanCSV(text string) error {
 			return err
 		}
 	}
-	return nil
 }
 
 // chooseSeparator returns the separator that yields the most known titles in one line. Among equals, it is the one
 // that splits the most lines into the same number of fields.
-func (s *scanner) chooseSeparator(text string) byte {
+func (s *scanner) chooseSeparator(text string) rune {
 	// A score is {known titles, lines of equal width, that width}, compared in this order. The titles count from 1,
 	// because a single known title says nothing about the separator. The first MiB is enough to decide.
-	best, bestScore := byte(','), []int{1, 0, 0}
-	for _, separator := range []byte(separators) {
-		r := csvReader{text: text[:min(len(text), 1<<20)], separator: separator}
+	best, bestScore := ',', []int{1, 0, 0}
+	for _, separator := range separators {
+		r := newCSVReader(text[:min(len(text), 1<<20)], separator)
 		titles, lines, width := 1, 0, 0
 		byWidth := make(map[int]int)
-		for seen := 0; seen < maxAbove && r.text != ""; {
+		for seen := 0; seen < maxAbove; {
 			l, err := r.next()
-			if err != nil {
-				break // The scan reports it, if this separator is chosen.
+			if errors.Is(err, io.EOF) {
+				break
 			}
-			if !slices.ContainsFunc(l.Cells, hasText) {
+			if err == nil && !slices.ContainsFunc(l.Cells, hasText) {
 				continue
 			}
-			seen++
+			seen++ // A record with an error has no cells. The scan reports it, if this separator is chosen.
 			if s.isTitle != nil {
 				titles = max(titles, count(l.Cells, func(c Cell) bool { return s.isTitle(c.Text) }))
 			}
-			if l.width > 1 && l.Err == nil {
+			if l.width > 1 {
 				byWidth[l.width]++
 			}
 			if byWidth[l.width] > lines {
@@ -74,117 +84,56 @@ func (s *scanner) chooseSeparator(text string) byte {
 	return best
 }
 
-// csvReader reads RFC 4180 records. Unlike encoding/csv, it resumes at the next line after a stray quotation mark,
-// instead of at the next quotation mark. As in Excel, a quotation mark inside an unquoted field is an ordinary
-// character.
+// csvReader reads RFC 4180 records within the limits. It never sets LazyQuotes, with which a stray quotation mark would
+// silently swallow the rows below it.
 type csvReader struct {
-	text      string // what is left
-	separator byte
-	line      int // lines read
-	reread    int // bytes that must be parsed again because of stray quotation marks
-	cells     []Cell
+	*csv.Reader
+	in    *io.LimitedReader // is exhausted by a record longer than maxToken
+	cells []Cell
 }
 
-// next returns the next record, which is valid until the next call.
+func newCSVReader(text string, separator rune) *csvReader {
+	in := &io.LimitedReader{R: strings.NewReader(text)}
+	r := &csvReader{Reader: csv.NewReader(in), in: in}
+	r.Comma, r.FieldsPerRecord = separator, -1
+	r.ReuseRecord = true
+	r.TrimLeadingSpace = separator > ' ' // Trimming tabs or spaces would drop empty fields.
+	return r
+}
+
+// next returns the next record, which is valid until the next call, or io.EOF.
 func (r *csvReader) next() (Line, error) {
-	l := Line{Number: r.line + 1}
-	size, ok, err := r.record()
-	if err != nil {
-		return l, err
+	r.in.N = maxToken
+	fields, err := r.Read()
+	if stray, ok := errors.AsType[*csv.ParseError](err); ok {
+		return Line{}, refuse(invalid.Quotes, stray.StartLine)
 	}
-	// The quotation marks are wrong. Return only the first line, with an error, and parse the rest again. The limit on
-	// rereading keeps a file full of such marks from taking quadratic time.
-	if !ok || r.joinsRecords(r.text[:size]) {
-		first, _, _ := strings.Cut(r.text, "\n")
-		r.reread += max(0, size-len(first))
-		if r.reread > 4*MaxBytes {
-			return l, refuse(invalid.Quotes)
-		}
-		size, r.cells = min(len(first)+1, len(r.text)), r.split(r.cells[:0], first)
-		l.Err = invalid.New("", invalid.Quotes)
-	}
-	if len(r.cells) > maxColumns {
-		return l, tooLarge(invalid.ManyColumns, maxColumns)
-	}
-	for _, c := range r.cells {
-		if err := checkCell(len(c.Text)); err != nil {
-			return l, err
-		}
+	switch {
+	case r.in.N == 0:
+		return Line{}, tooLarge(invalid.LongRow, maxToken>>20)
+	case err != nil:
+		return Line{}, err
+	case len(fields) > maxColumns:
+		return Line{}, tooLarge(invalid.ManyColumns, maxColumns)
 	}
 
-	l.breaks = strings.Count(r.text[:size-1], "\n")
-	r.line += l.breaks + 1
-	r.text = r.text[size:]
-	l.Cells, l.width = r.cells, len(r.cells)
+	l := Line{width: len(fields)}
+	l.Number, _ = r.FieldPos(0)
+	r.cells = r.cells[:0]
+	for _, field := range fields {
+		cell := textCell(field)
+		if err := checkCell(len(cell.Text)); err != nil {
+			return Line{}, err
+		}
+		r.cells = append(r.cells, cell)
+		l.breaks += strings.Count(field, "\n")
+	}
+	if l.breaks > 0 && joinsRecords(fields, string(r.Comma)) {
+		return Line{}, refuse(invalid.Quotes, l.Number)
+	}
+	l.Cells = r.cells
 	l.checkEncoding()
 	return l, nil
-}
-
-// record parses the next record into r.cells, and returns the number of bytes that it has read. It reports false if
-// the quotation marks do not match.
-func (r *csvReader) record() (size int, ok bool, err error) {
-	r.cells = r.cells[:0]
-	for rest := r.text; ; rest = rest[1:] {
-		if len(r.cells) == maxColumns {
-			return 0, false, tooLarge(invalid.ManyColumns, maxColumns)
-		}
-		var field string
-		field, rest, ok = r.field(rest)
-		r.cells = append(r.cells, textCell(field))
-		if !ok || rest == "" || rest[0] == '\n' {
-			return min(len(r.text)-len(rest)+1, len(r.text)), ok, nil
-		}
-	}
-}
-
-// field cuts the first field from s. If it reports true, the rest is empty or begins with the end of the field.
-func (r *csvReader) field(s string) (field, rest string, ok bool) {
-	quoted, isQuoted := strings.CutPrefix(r.skipSpaces(s), `"`)
-	if !isQuoted {
-		end := 0
-		for end < len(s) && s[end] != r.separator && s[end] != '\n' {
-			end++
-		}
-		return s[:end], s[end:], true
-	}
-
-	// Find the closing quotation mark. A doubled mark stands for a literal one.
-	for rest = quoted; ; rest = rest[1:] {
-		if _, rest, ok = strings.Cut(rest, `"`); !ok {
-			return "", "", false
-		}
-		if !strings.HasPrefix(rest, `"`) {
-			break
-		}
-	}
-	field = strings.ReplaceAll(quoted[:len(quoted)-len(rest)-1], `""`, `"`)
-	rest = r.skipSpaces(rest)
-	return field, rest, rest == "" || rest[0] == r.separator || rest[0] == '\n'
-}
-
-func (r *csvReader) skipSpaces(s string) string {
-	for s != "" && s[0] == ' ' && r.separator != ' ' {
-		s = s[1:]
-	}
-	return s
-}
-
-// split appends the fields of one line to cells. It keeps a stray quotation mark as a character, and stops once there
-// are more than maxColumns cells.
-func (r *csvReader) split(cells []Cell, line string) []Cell {
-	for len(cells) <= maxColumns {
-		field, rest, ok := r.field(line)
-		if !ok {
-			field, _, _ = strings.Cut(line, string(r.separator))
-			rest = line[len(field):]
-		}
-		cells = append(cells, Cell{Text: trim(field)})
-		if rest == "" {
-			break
-		}
-		line = rest[1:]
-	}
-	return cells
 }
 
 // joinsRecords reports whether two stray quotation marks have joined several lines into one record, as they do here:
@@ -194,20 +143,16 @@ func (r *csvReader) split(cells []Cell, line string) []Cell {
 //
 // The first line and a later line then have the same number of fields, and a value of the same format, such as a
 // 4-digit number, in the same column. A real multi-line value, such as a postal address, does not pass this test.
-func (r *csvReader) joinsRecords(record string) bool {
-	first, rest, _ := strings.Cut(record, "\n")
-	if rest == "" {
-		return false
-	}
-	a := r.split(nil, first)
-	var b []Cell
+func joinsRecords(fields []string, separator string) bool {
+	first, rest, _ := strings.Cut(strings.Join(fields, separator), "\n")
+	a := strings.Split(first, separator)
 	for line := range strings.SplitSeq(rest, "\n") {
-		b = r.split(b[:0], line)
+		b := strings.Split(line, separator)
 		if len(a) != len(b) || len(a) < 2 {
 			continue
 		}
 		for i := range a {
-			if shapeOf(strings.Trim(a[i].Text, `"`))&shapeOf(strings.Trim(b[i].Text, `"`)) != 0 {
+			if shapeOf(trim(a[i]))&shapeOf(trim(b[i])) != 0 {
 				return true
 			}
 		}

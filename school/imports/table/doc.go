@@ -29,8 +29,8 @@
 // The format is detected from the content: XLSX, HTML or delimited text. Other formats are rejected with an error
 // that names the format.
 //
-// The package streams workbooks with its own reader. excelize needs a whole sheet in memory for the types of its cells,
-// and encoding/xml allocates for every tag, although a small file can contain tens of millions of tags.
+// The package streams workbooks with its own reader, because excelize needs a whole sheet in memory for the types of
+// its cells.
 //
 // # Invariants
 //

@@ -143,8 +143,10 @@ func checkText(text string) error {
 			return f.err()
 		}
 	}
-	switch {
-	case strings.Count(start, "\x00") > len(start)/1000+1:
+	switch zeros := strings.Count(start, "\x00"); {
+	case zeros > len(start)*2/5 && zeros <= len(start)/2+1: // UTF-16 without a byte order mark
+		return refuse(invalid.Encoding)
+	case zeros > len(start)/1000+1:
 		// Text has hardly any zero bytes. The file is binary, perhaps a damaged workbook.
 		return refuse(invalid.Workbook)
 	case strings.HasPrefix(start, "mime-version:"):

@@ -59,6 +59,7 @@ func TestOtherFormatsAreNamed(t *testing.T) {
 		{`[{"nama": "Ayu"}]`, "has the format JSON"},
 
 		{"\xff\xfe\x00\x00n\x00\x00\x00", "is not in UTF-8"},
+		{"n\x00a\x00m\x00a\x00", "is not in UTF-8"},
 		{"<meta charset=windows-1256><table><td>\xc7", "is not in UTF-8"},
 	} {
 		if got := outcome([]byte(tc.content)); !strings.HasPrefix(got, "file "+tc.want) {

@@ -137,7 +137,7 @@ func forms(t testing.TB, rows [][]string) map[string][]byte {
 		text := strings.ReplaceAll(b.String(), "\n", []string{"\r\n", "\r", "\n", "\r\n"}[i])
 		western, err := charmap.Windows1252.NewEncoder().Bytes([]byte(text))
 		little, errLittle := binary.Append(nil, binary.LittleEndian, utf16.Encode([]rune("\ufeff"+text)))
-		big, errBig := binary.Append(nil, binary.BigEndian, utf16.Encode([]rune(text)))
+		big, errBig := binary.Append(nil, binary.BigEndian, utf16.Encode([]rune("\ufeff"+text)))
 		if err := errors.Join(err, errLittle, errBig); err != nil {
 			t.Fatal(err)
 		}

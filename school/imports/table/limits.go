@@ -11,7 +11,7 @@ const (
 	MaxBytes = 8 << 20
 	MaxRows  = 250_000 // lines with content, in all sheets
 
-	maxUnpacked = 256 << 20  // bytes of the parts of a workbook that are read
+	maxUnpacked = 128 << 20  // bytes of the parts of a workbook that are read
 	maxSheets   = 1_000      // of a workbook
 	maxMerges   = 250_000    // merged ranges
 	maxCells    = 10_000_000 // in all lines, up to the last cell with content

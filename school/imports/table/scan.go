@@ -3,7 +3,6 @@ package table
 import (
 	"bytes"
 	"slices"
-	"strings"
 	"unicode/utf8"
 
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -70,7 +69,10 @@ func (s *scanner) scan(content []byte) error {
 		return err
 	}
 
-	text := decode(content)
+	text, err := decode(content)
+	if err != nil {
+		return refuse(invalid.Encoding)
+	}
 	if err := checkText(text); err != nil {
 		return err
 	}
@@ -123,15 +125,9 @@ func checkCell(size int) error {
 	return nil
 }
 
-// checkEncoding replaces the bytes that could not be decoded, and marks the line.
+// checkEncoding marks a line with a character that could not be decoded.
 func (l *Line) checkEncoding() {
-	for i, c := range l.Cells {
-		if utf8.ValidString(c.Text) {
-			continue
-		}
-		l.Cells[i].Text = strings.ToValidUTF8(c.Text, string(utf8.RuneError))
-		if l.Err == nil {
-			l.Err = invalid.New("", invalid.Encoding)
-		}
+	if slices.ContainsFunc(l.Cells, Cell.isDamaged) {
+		l.Err = invalid.New("", invalid.Encoding)
 	}
 }

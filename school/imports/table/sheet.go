@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -37,7 +38,7 @@ func (w *workbook) readSheet(name, part string) error {
 	inData := false // Drawings also have elements named row.
 	return w.walk(part, func(x *xmlReader) error {
 		switch {
-		case string(x.name) == "sheetData":
+		case x.name == "sheetData":
 			inData = !x.isEnd
 		case !inData:
 		case x.starts("c"):
@@ -50,6 +51,9 @@ func (w *workbook) readSheet(name, part string) error {
 		return nil
 	})
 }
+
+// mergeTag matches a tag such as <mergeCell ref="A1:B3"/>. Its groups are the two corners.
+var mergeTag = regexp.MustCompile(`<(?:[\w.-]+:)?mergeCell\s(?:[^>]*\s)?ref\s*=\s*["'](\w+):(\w+)["']`)
 
 // readMerges searches the part for merged ranges. It passes the rows without parsing them.
 func (r *sheetReader) readMerges() error {
@@ -82,38 +86,31 @@ func (r *sheetReader) readMerges() error {
 		if err != nil && !errors.Is(err, bufio.ErrBufferFull) {
 			return damaged(err)
 		}
-		if len(piece) < len(element) {
+		if !bytes.Contains(piece, []byte(element)) {
 			continue
 		}
-		_, tag, _ := bytes.Cut(piece, []byte("<"))
-		if name, attrs := cutName(tag); string(name) == element {
-			if err := r.addMerge(attrs); err != nil {
+		if corners := mergeTag.FindSubmatch(piece); corners != nil {
+			if err := r.addMerge(string(corners[1]), string(corners[2])); err != nil {
 				return err
 			}
 		}
 	}
 }
 
-// addMerge records the range in an attribute such as ref="A1:B3". It ignores an invalid range.
-func (r *sheetReader) addMerge(attrs []byte) error {
-	for key, value := range attributes(attrs) {
-		from, to, _ := bytes.Cut(value, []byte(":"))
-		var m merge
-		m.left, m.top = parseReference(from)
-		m.right, m.bottom = parseReference(to)
-		if string(key) != "ref" || m.left < 0 || m.right < m.left || m.bottom < m.top {
-			continue
-		}
-		if err := r.addRange(&r.merges, m); err != nil {
-			return err
-		}
+// addMerge records the range between two references. It ignores an invalid range.
+func (r *sheetReader) addMerge(from, to string) error {
+	var m merge
+	m.left, m.top = parseReference(from)
+	m.right, m.bottom = parseReference(to)
+	if m.left < 0 || m.right < m.left || m.bottom < m.top {
+		return nil
 	}
-	return nil
+	return r.addRange(&r.merges, m)
 }
 
 // parseReference returns the column from 0 and the row from 1 of a reference such as B7. The column is -1 if the
 // reference is invalid.
-func parseReference(ref []byte) (column, row int) {
+func parseReference(ref string) (column, row int) {
 	// The letters are a number in base 26. |0x20 turns a letter into lower case.
 	for len(ref) > 0 && 'a' <= ref[0]|0x20 && ref[0]|0x20 <= 'z' && column <= maxColumns {
 		column = 26*column + int(ref[0]|0x20-'a') + 1
@@ -131,17 +128,10 @@ func (r *sheetReader) startRow(x *xmlReader) error {
 		return damaged(errors.New("cells outside of a row"))
 	}
 	r.line.Number++
-	r.line.Hidden = false
+	r.line.Hidden = isTrue(x.attr("hidden"))
 	r.column, r.size = 0, 0
-	for key, value := range attributes(x.attrs) {
-		switch string(key) {
-		case "r":
-			if n, ok := index(value); ok && n > 0 {
-				r.line.Number = n
-			}
-		case "hidden":
-			r.line.Hidden = isTrue(string(value))
-		}
+	if n, ok := index(x.attr("r")); ok && n > 0 {
+		r.line.Number = n
 	}
 	if r.line.Number > lastRow {
 		return tooLarge(invalid.ManyRows, lastRow)
@@ -157,17 +147,10 @@ func (r *sheetReader) endRow() error {
 
 // readCell reads up to the end of a cell, and adds it to the line unless it is empty.
 func (r *sheetReader) readCell(x *xmlReader) error {
-	var kind string
-	var style int
-	for key, value := range attributes(x.attrs) {
-		switch string(key) {
-		case "r":
-			r.column, _ = parseReference(value)
-		case "s":
-			style, _ = index(value)
-		case "t":
-			kind = string(value)
-		}
+	kind := x.attr("t")
+	style, _ := index(x.attr("s"))
+	if ref := x.attr("r"); ref != "" {
+		r.column, _ = parseReference(ref)
 	}
 	column := r.column
 	r.column++

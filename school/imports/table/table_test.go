@@ -91,10 +91,28 @@ func TestAnyTableReadsTheSameInAllForms(t *testing.T) {
 	}
 }
 
+func TestFirstAccentMayBeInTheLastRow(t *testing.T) {
+	for form, content := range forms(t, grid("Nama|NIS\n"+strings.Repeat("Ayu|26101\n", 2000)+"André Ma’ruf|26102")) {
+		if got := outcome(content); !strings.HasSuffix(got, " Ayu/26101 André Ma’ruf/26102") {
+			t.Errorf("%s ends in %q", form, got[max(0, len(got)-80):])
+		}
+	}
+}
+
 func TestFilesOfText(t *testing.T) {
+	stray := func(line int) string {
+		return fmt.Sprintf("file has a stray quotation mark in line %d: remove it, or save the file as XLSX", line)
+	}
 	for content, want := range map[string]string{
-		"nama,nis\n\"Ayu,26101\nBayu,26102\n\"Cici\",26103": "[] !quotes Bayu/26102 Cici/26103",
-		"nama,nis\n\"Ayu,26101\nBayu,26102\nCici\",26103":   `[] !quotes Bayu/26102 Cici"/26103`,
+		"nama,nis\n\"Ayu,26101\nBayu,26102\n\"Cici\",26103": stray(2),
+		"nama,nis\n\"Ayu,26101\nBayu,26102\nCici\",26103":   stray(2),
+		"sep=;\nnama;nis\n\nMa\"ruf;26101":                  stray(4),
+		"nama;nis\n\"Ayu\";26101\n\"Bayu;26102":             stray(3),
+		"nis,kelas,nama\n=\"0026\",=\"\", \"Ayu, S.Pd\"":    "[] Ayu, S.Pd/0026",
+		"nis,nama\n\"=\"\"0026\"\"\",\"Ayu=\"":              "[] Ayu=/0026",
+		"nama\tkelas\tnis\nAyu\t\t26101":                    "[] Ayu/26101",
+		"nama,nis\nAndré,26101\nRen\xe9,26102\x1a":          "[] André/26101 René/26102",
+		"nama,nis\nAndr\x8e,26101":                          "[] !encoding",
 		"nama,nis\nAyu, S.Pd,26101\nBayu,=\"0026\"":         "[] !columns Bayu/0026",
 		"nama,nis,x\nAndr\x82,26101,\nBayu,26102,\x82":      "[] !encoding Bayu/26102",
 		"<h1>7</h1><table><tr><th>Kelas<th colspan=2>Nama<th>NIS<tr><td rowspan=2>7A<td colspan=2>Ayu<td>26101" +

@@ -123,14 +123,14 @@ func (w *workbook) open(part string, read func() error) error {
 func (w *workbook) walk(part string, visit func(*xmlReader) error) error {
 	return w.open(part, func() error {
 		w.unpacked += w.parts[part].UncompressedSize64
-		x := &xmlReader{in: w.buffer}
+		x := newXMLReader(w.buffer)
 		for x.next() {
 			if err := visit(x); err != nil {
 				return err
 			}
 		}
 		switch {
-		case errors.Is(x.err, bufio.ErrBufferFull):
+		case x.in.N == 0:
 			return checkCell(maxToken)
 		case x.err != nil:
 			return damaged(fmt.Errorf("%s: %w", part, x.err))
@@ -164,12 +164,14 @@ func (w *workbook) readRelations(part string) (map[string]relation, error) {
 		if !x.starts("Relationship") {
 			return nil
 		}
-		size += len(x.tag)
+		id := x.attr("Id")
+		kind, target := x.attr("Type"), x.attr("Target")
+		size += len("<Relationship/>") + len(id) + len(kind) + len(target)
 		// Nearly all relations are sheets, so the error blames their number.
 		if size > 4*maxToken {
 			return tooLarge(invalid.ManySheets, maxSheets)
 		}
-		relations[x.attr("Id")] = relation{path.Base(x.attr("Type")), partName(dir, x.attr("Target"))}
+		relations[id] = relation{path.Base(kind), partName(dir, target)}
 		return nil
 	})
 	return relations, err
@@ -228,7 +230,7 @@ func (w *workbook) readStyles(part string) error {
 		case len(custom) > maxItems/16 || len(w.formats) > maxItems:
 			return tooLarge(invalid.ManyStyles, maxItems/16)
 		case x.starts("numFmts") || x.starts("cellXfs"):
-			list = string(x.name)
+			list = x.name
 		case x.ends(list):
 			list = ""
 		case list == "numFmts" && x.starts("numFmt"):
@@ -306,7 +308,7 @@ func readRichText(x *xmlReader, element string) (string, error) {
 	isHint := false
 	for x.next() && !x.ends(element) {
 		switch {
-		case string(x.name) == "rPh":
+		case x.name == "rPh":
 			isHint = !x.isEnd
 		case x.ends("t") && !isHint:
 			text.Write(x.text)
