@@ -48,8 +48,8 @@ type Entry struct {
 	Name             string
 	attendance.Dates // zero if they are invalid
 
-	Sheet string // "" if the file has only one
-	Line  int
+	Sheet string     // "" if the file has only one
+	Line  int        // 0 for an iCalendar event
 	Flaw  Diagnostic // why it cannot be imported; zero if it can
 	Doubt Diagnostic // why a person must decide; zero if it can be preselected
 }

@@ -35,6 +35,8 @@ func read(file string, o Options) (Calendar, string) {
 			days += ".." + e.Last.String()
 		}
 		switch {
+		case e.Flaw.Code != "" && e.Line == 0:
+			all = append(all, text(e.Flaw))
 		case e.Flaw.Code != "":
 			all = append(all, fmt.Sprint("line ", e.Line, " ", strings.TrimSpace(text(e.Flaw))))
 		case e.Doubt.Code != "":
@@ -77,25 +79,29 @@ var events = []example{
 	{ics("SUMMARY:Libur A", "DTSTART:20321224T000000", "DTEND:20321227T000000"), "Libur A 2032-12-24..2032-12-26"},
 	{ics("SUMMARY:Libur A", "DTSTART:20321224T000000", "DTEND:20321226T235959"), "Libur A 2032-12-24..2032-12-26"},
 	{ics("SUMMARY:Libur A", "DTSTART:20321223T170000Z", "DTEND:20321224T170000Z"), "Libur A 2032-12-24"},
-	{ics("SUMMARY:Libur A", "DTSTART;TZID=Asia/Jakarta:20320301T000000"), "line 3 part"},
-	{ics("SUMMARY:Libur A", "DTSTART:20321224T000000", "DTEND:20321224T120000"), "line 3 part"},
-	{ics("SUMMARY:Libur A", "DTSTART:20321225T020000Z"), "line 3 part"},
+	{ics("SUMMARY:Libur A", "DTSTART;TZID=Asia/Jakarta:20320301T000000"), "part"},
+	{ics("SUMMARY:Libur A", "DTSTART:20321224T000000", "DTEND:20321224T120000"), "part"},
+	{ics("SUMMARY:Libur A", "DTSTART:20321225T020000Z"), "part"},
 
 	{ics(natal, `DESCRIPTION:Perayaan\nUntuk menyembunyikan, buka Hari libur`), "Natal 2032-12-25 observance?"},
 	{ics(natal, "CATEGORIES:Observance"), "Natal 2032-12-25 observance?"},
 	{ics(natal, "DESCRIPTION:Hari libur nasional"), "Natal 2032-12-25"},
 
-	{ics(natal, "DTEND:20321201"), "line 3 reversed[2032-12-25 2032-11-30]"},
-	{ics(natal, "DTEND:30321225"), "line 3 too_long[365242 366]"},
-	{ics(natal, "DTEND:besok"), "line 3 bad_value[DTEND:besok]"},
-	{ics(natal, "RRULE:FREQ=YEARLY"), "line 3 repeats"},
-	{ics(natal, "STATUS:CANCELLED"), "line 3 cancelled"},
-	{ics(natal, "DTEND 20321231"), "line 3 broken_line[6]"},
-	{ics("SUMMARY:Libur A"), "line 3 no_date"},
-	{ics("SUMMARY:A\x07", "DTSTART:20321225"), "line 3 bad_name"},
-	{ics("SUMMARY:A\x00", "DTSTART:20321225"), "line 3 bad_name"},
-	{ics(natal)[:70], "refused: no_end[3]"},
-	{ics(natal, "END:VEVENT"), "refused: no_begin[7]"},
+	{ics(natal, "DTEND:20321201"), "reversed[2032-12-25 2032-11-30]"},
+	{ics(natal, "DTEND:30321225"), "too_long[365242 366]"},
+	{ics(natal, "DTEND:besok"), "bad_value[DTEND:besok]"},
+	{ics(natal, "RRULE:FREQ=YEARLY"), "repeats"},
+	{ics(natal, "STATUS:CANCELLED"), "cancelled"},
+	{ics(natal, "DTEND 20321231"), "bad_value[DTEND 20321231]"},
+	{ics("SUMMARY:Libur A"), "no_date"},
+	{ics("SUMMARY:A\x07", "DTSTART:20321225"), "bad_name"},
+	{ics("SUMMARY:A\x00", "DTSTART:20321225"), "bad_name"},
+	{ics(natal)[:70], "refused: cut_off"},
+	{ics(natal, "END:VEVENT"), "refused: unbalanced"},
+	{ics(natal, "BEGIN:VEVENT", natal), "refused: unbalanced"},
+	{ics(natal) + ics(natal)[:70], "refused: cut_off"},
+	{strings.TrimSuffix(ics(natal), "END:VCALENDAR\r\n") + ics(natal), "refused: unbalanced"},
+	{strings.ToLower(strings.ReplaceAll(ics(natal), "\r\n", " \n")), "natal 2032-12-25"},
 	{strings.TrimSuffix(ics(natal), "END:VCALENDAR\r\n"), "refused: cut_off"},
 }
 

@@ -28,8 +28,7 @@ const (
 	NoDateColumn Code = "no_date_column" // line, titles
 	NoNameColumn Code = "no_name_column" // line, titles
 	MixedOrder   Code = "mixed_order"    // line and text with the day first, then with the month first
-	NoBegin      Code = "no_begin"       // line
-	NoEnd        Code = "no_end"         // line
+	Unbalanced   Code = "unbalanced"
 	CutOff       Code = "cut_off"
 )
 
@@ -48,7 +47,6 @@ const (
 	Reversed   Code = "reversed"     // first and last day
 	TooLong    Code = "too_long"     // days, attendance.MaxDates
 	BadValue   Code = "bad_value"    // line of an event
-	BrokenLine Code = "broken_line"  // line
 	Repeats    Code = "repeats"
 	PartOfDay  Code = "part"
 	Cancelled  Code = "cancelled"

@@ -1,13 +1,15 @@
 package calendar
 
 import (
-	"cmp"
 	"regexp"
 	"strings"
 	"time"
 	"unicode/utf8"
 
+	ical "github.com/arran4/golang-ical"
+
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/input"
 )
 
 // This file reads holidays from an iCalendar (.ics) file, such as an export from Google Calendar. Each VEVENT becomes
@@ -15,6 +17,9 @@ import (
 
 var (
 	startsCalendar = regexp.MustCompile(`(?im)^\s*BEGIN:VCALENDAR\s*$`)
+	// wholeCalendar matches one of the calendars in a file. Package ical reads only one, even without its end.
+	wholeCalendar   = regexp.MustCompile(`(?ims)^[ \t]*BEGIN:VCALENDAR\s*$.*?^END:VCALENDAR`)
+	startsComponent = regexp.MustCompile(`(?im)^\s*BEGIN:`)
 	// contentLine matches a name, its parameters and its value (RFC 5545, 3.1).
 	contentLine = regexp.MustCompile(`^([\w.-]+)(?:;(?:[^":]|"[^"]*")*)?:(.*)$`)
 	// duration matches a length such as P1W or P2DT12H. Its groups are weeks, days, hours, minutes and seconds.
@@ -22,7 +27,6 @@ var (
 		`(?:T(?:(\d{1,6})H)?(?:(\d{1,6})M)?(?:(\d{1,6})S)?)?$`)
 
 	foldedBytes = regexp.MustCompile(`\r?\n[ \t]`)
-	unescape    = strings.NewReplacer(`\\`, `\`, `\,`, ",", `\;`, ";", `\n`, "\n", `\N`, "\n")
 )
 
 // isFoldedUTF8 reports whether a file becomes valid UTF-8 only after its folded lines are joined. iCalendar folds
@@ -31,97 +35,61 @@ func isFoldedUTF8(file []byte) bool {
 	return !utf8.Valid(file) && utf8.Valid(foldedBytes.ReplaceAll(file, nil))
 }
 
-// line is an unfolded iCalendar line, with the number of the line on which it starts.
-type line struct {
-	number int
-	text   string
-}
-
-// unfold returns the lines of a text. A line that begins with a space or a tab is joined to the line before.
-func unfold(text string) (lines []line) {
-	var parts []string
-	start, n := 0, 0
-	for part := range strings.SplitSeq(text+"\nend", "\n") { // The extra line flushes the last real line.
-		n++
-		part = strings.TrimRight(part, "\r")
-		switch {
-		case part == "":
-		case parts != nil && (part[0] == ' ' || part[0] == '\t'):
-			parts = append(parts, part[1:])
-		default:
-			if parts != nil {
-				lines = append(lines, line{start, strings.TrimSpace(strings.Join(parts, ""))})
-			}
-			start, parts = n, []string{part}
-		}
-	}
-	return lines
-}
-
-// event contains the properties of a VEVENT by name.
-type event struct {
-	line   int
-	broken int // the first line that is no property, or 0
-	values map[string]string
-}
-
-// parseICS reads the events of all calendars in a text. It accepts any order of the lines around them.
+// parseICS reads the events of all calendars in a text.
 func parseICS(text string, zone attendance.Zone) (c Calendar, err error) {
-	var e *event      // the event that is being read; nil between events
-	depth := 0        // number of open components within e, such as alarms, whose properties are skipped
-	isClosed := false // the last calendar has its END line, so the file is not cut off
-	for _, l := range unfold(text) {
-		match := contentLine.FindStringSubmatch(l.text)
-		if match == nil {
-			if e != nil {
-				e.broken = cmp.Or(e.broken, l.number)
-			}
-			continue
-		}
-		name, value := strings.ToUpper(match[1]), strings.TrimSpace(match[2])
-		component := strings.ToUpper(value)
-		switch {
-		case e == nil && name == "BEGIN" && component == "VEVENT":
-			e, depth = &event{line: l.number, values: make(map[string]string)}, 0
-		case e == nil && name == "END" && component == "VEVENT":
-			return c, diagnostic(NoBegin, l.number)
-		case e == nil:
-			isClosed = name == "END" && component == "VCALENDAR" || isClosed && name != "BEGIN"
-		case name == "BEGIN" && component == "VEVENT":
-			return c, diagnostic(NoEnd, e.line)
-		case name == "END" && component == "VEVENT":
-			c.Entries, e = append(c.Entries, e.entry(zone)), nil
-		case name == "BEGIN":
-			depth++
-		case name == "END":
-			depth--
-		case depth == 0:
-			e.values[name] = unescape.Replace(value)
-		}
-	}
-	if e != nil {
-		return c, diagnostic(NoEnd, e.line)
-	}
-	if !isClosed {
+	if startsComponent.MatchString(wholeCalendar.ReplaceAllString(text, "")) {
 		return c, diagnostic(CutOff)
+	}
+	for _, part := range wholeCalendar.FindAllString(text, -1) {
+		parsed, err := ical.ParseCalendarWithOptions(strings.NewReader(part), ical.WithPropertyParser(parseProperty),
+			ical.WithUnknownPropertyHandler(ical.AcceptUnknownPropertyHandler))
+		if err != nil {
+			return c, diagnostic(Unbalanced) // parseProperty accepts every line, so only the nesting can be wrong.
+		}
+		for _, component := range parsed.Events() {
+			e := make(event)
+			for _, p := range component.Properties {
+				e[p.IANAToken] = p.Value
+			}
+			c.Entries = append(c.Entries, e.entry(zone))
+		}
 	}
 	return c, nil
 }
 
+// brokenLine is the name under which an event keeps a line that is no property.
+const brokenLine = "?"
+
+// parseProperty splits a line, and drops its parameters. The parser of package ical needs quadratic time for those.
+func parseProperty(line ical.ContentLine) (*ical.BaseProperty, error) {
+	text := strings.TrimSpace(string(line))
+	match := contentLine.FindStringSubmatch(text)
+	if match == nil {
+		return &ical.BaseProperty{IANAToken: brokenLine, Value: input.Shorten(text, maxText)}, nil
+	}
+	name, value := strings.ToUpper(match[1]), strings.TrimSpace(match[2])
+	if name == "BEGIN" || name == "END" {
+		value = strings.ToUpper(value)
+	}
+	return &ical.BaseProperty{IANAToken: name, Value: ical.FromText(value)}, nil
+}
+
+// event contains the properties of a VEVENT by name.
+type event map[string]string
+
 // entry converts an event. Of several flaws, it keeps the first in the order below.
-func (e *event) entry(zone attendance.Zone) Entry {
+func (e event) entry(zone attendance.Zone) Entry {
 	dates, flaw := e.dates(zone)
-	entry := newEntry(e.values["SUMMARY"], dates)
-	entry.Line = e.line
-	entry.Doubt = closureDoubt(entry.Name, []string{e.values["DESCRIPTION"], e.values["CATEGORIES"]}, false)
+	entry := newEntry(e["SUMMARY"], dates)
+	entry.Doubt = closureDoubt(entry.Name, []string{e["DESCRIPTION"], e["CATEGORIES"]}, false)
 	switch {
-	case e.broken != 0:
-		entry.Flaw = diagnostic(BrokenLine, e.broken)
-	case strings.EqualFold(e.values["STATUS"], "CANCELLED"):
+	case e[brokenLine] != "":
+		entry.Flaw = diagnostic(BadValue, e[brokenLine])
+	case strings.EqualFold(e["STATUS"], "CANCELLED"):
 		entry.Flaw = diagnostic(Cancelled)
 	case flaw.Code != "":
 		entry.Flaw = flaw
-	case e.values["RRULE"]+e.values["RDATE"] != "":
+	case e["RRULE"]+e["RDATE"] != "":
 		entry.Flaw = diagnostic(Repeats)
 	}
 	return entry
@@ -129,21 +97,21 @@ func (e *event) entry(zone attendance.Zone) Entry {
 
 // dates returns the whole days of an event. If the event does not consist of whole days, it returns its first day and
 // the flaw PartOfDay.
-func (e *event) dates(zone attendance.Zone) (attendance.Dates, Diagnostic) {
-	if e.values["DTSTART"] == "" {
+func (e event) dates(zone attendance.Zone) (attendance.Dates, Diagnostic) {
+	if e["DTSTART"] == "" {
 		return attendance.Dates{}, diagnostic(NoDate)
 	}
-	start, isDate, ok := parseMoment(e.values["DTSTART"], zone)
+	start, isDate, ok := parseMoment(e["DTSTART"], zone)
 	if !ok {
-		return attendance.Dates{}, diagnostic(BadValue, "DTSTART:"+e.values["DTSTART"])
+		return attendance.Dates{}, diagnostic(BadValue, "DTSTART:"+e["DTSTART"])
 	}
 	// The end is given as DTEND or as DURATION, or it is omitted.
 	end := start
-	if text := e.values["DTEND"]; text != "" {
+	if text := e["DTEND"]; text != "" {
 		if end, _, ok = parseMoment(text, zone); !ok {
 			return attendance.Dates{}, diagnostic(BadValue, "DTEND:"+text)
 		}
-	} else if text := e.values["DURATION"]; text != "" {
+	} else if text := e["DURATION"]; text != "" {
 		n := duration.FindStringSubmatch(strings.ToUpper(text))
 		if n == nil {
 			return attendance.Dates{}, diagnostic(BadValue, "DURATION:"+text)
