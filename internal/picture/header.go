@@ -4,13 +4,15 @@ import (
 	"bytes"
 	"encoding/binary"
 	"iter"
+
+	"github.com/kovidgoyal/imaging/exif"
 )
 
 // header contains what Read must know about a file before it decodes the pixels. A small PNG or JPEG file can need
 // gigabytes when it is decoded, so this file estimates that memory from the headers alone.
 type header struct {
 	bytesPerPixel float64 // memory that the decoder allocates for each pixel
-	orientation   uint16  // as in Exif; 0 if the file has none
+	orientation   int     // as in Exif; 0 if the file has none
 	scans         int     // passes of the decoder over the pixels
 }
 
@@ -121,27 +123,20 @@ func samplesPerPixel(frame []byte) (n float64) {
 	return n
 }
 
-// readOrientation returns the orientation in the first directory of Exif data; 0 if there is none.
-func readOrientation(tiff []byte) uint16 {
-	const headerLen, entryLen, orientationTag = 8, 12, 0x0112
-	if len(tiff) < headerLen {
+// readOrientation returns the orientation in Exif data. It returns 0 if the data lacks one or is damaged, because the
+// picture is still usable.
+func readOrientation(tiff []byte) int {
+	data, err := exif.Decode(tiff)
+	if err != nil {
 		return 0
 	}
-	var order binary.ByteOrder = binary.BigEndian
-	if tiff[0] == 'I' {
-		order = binary.LittleEndian
-	}
-	// Bytes 4 to 7 contain the offset of the directory, which begins with the number of its entries. An entry begins
-	// with its tag, and has its value at offset 8.
-	directory := tiff[min(uint64(order.Uint32(tiff[4:])), uint64(len(tiff))):]
-	if len(directory) < 2 {
+	tag, err := data.Get(exif.Orientation)
+	if err != nil {
 		return 0
 	}
-	entries := directory[2:]
-	for i := range min(int(order.Uint16(directory)), len(entries)/entryLen) {
-		if entry := entries[i*entryLen:]; order.Uint16(entry) == orientationTag {
-			return order.Uint16(entry[8:])
-		}
+	orientation, err := tag.Int(0)
+	if err != nil {
+		return 0
 	}
-	return 0
+	return orientation
 }

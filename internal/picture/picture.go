@@ -73,9 +73,9 @@ func Read(file []byte, side, maxMemory int) (*image.RGBA, error) {
 		collect()
 		return nil, errors.Join(ErrDamaged, err)
 	}
-	small := Shrink(whole, side)
+	small := shrinkUpright(whole, side, h.orientation)
 	collect()
-	return upright(small, h.orientation), nil
+	return small, nil
 }
 
 func readHeader(file []byte, config image.Config) header {
