@@ -27,6 +27,7 @@ require (
 	github.com/kovidgoyal/imaging v1.12.0
 	github.com/libdns/cloudflare v0.2.2
 	github.com/libdns/libdns v1.1.1
+	github.com/lmittmann/tint v1.2.1
 	github.com/mholt/acmez/v3 v3.2.0
 	github.com/miekg/dns v1.1.76
 	github.com/piglig/go-qr v1.1.0

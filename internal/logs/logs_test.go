@@ -4,9 +4,12 @@ import (
 	"bytes"
 	"errors"
 	"log/slog"
+	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
+	"unicode"
 )
 
 func TestHandlerWritesOneReadableLine(t *testing.T) {
@@ -35,6 +38,19 @@ func TestHandlerWritesOneReadableLine(t *testing.T) {
 				t.Fatalf("got  %q\nwant %q", got, want)
 			}
 		})
+	}
+}
+
+func TestUntrustedTextIsEscapedWithAndWithoutColour(t *testing.T) {
+	for _, text := range []string{"\x1b[2Ja", `a \x1b[2J`, "a\nb", "\x7f", "\u009b2J", "\xffa", "\ufffda"} {
+		for _, colour := range []bool{false, true} {
+			var out bytes.Buffer
+			slog.New(NewHandler(&out, slog.LevelInfo, colour)).With("a", text).Info(text, "b", errors.New(text))
+			line := regexp.MustCompile("\x1b\\[[0-9;]*m|\n$").ReplaceAllString(out.String(), "")
+			if strings.ContainsFunc(line, unicode.IsControl) || strings.Count(line, strconv.Quote(text)) != 2 {
+				t.Errorf("%q, colour %v: %q", text, colour, line)
+			}
+		}
 	}
 }
 
