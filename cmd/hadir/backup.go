@@ -8,12 +8,16 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync"
+	"time"
+
+	"github.com/dustin/go-humanize"
+	"github.com/schollz/progressbar/v3"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/internal/fsync"
 	"github.com/hadir-school/hadir/internal/logs"
-	"github.com/hadir-school/hadir/internal/progress"
 	"github.com/hadir-school/hadir/node/serve"
 	"github.com/hadir-school/hadir/store"
 )
@@ -46,7 +50,7 @@ func (c *backupCmd) Run(proc *process) error {
 	}
 	defer in.Close()
 	if c.File == "-" {
-		h, sum, err := receiveBackup(ctx, proc, in, proc.stdout)
+		h, sum, err := verifyBackup(ctx, proc, "backup", io.TeeReader(in, proc.stdout), -1)
 		if err != nil {
 			return err
 		}
@@ -87,7 +91,7 @@ func writeBackup(ctx context.Context, proc *process, in io.Reader, file string, 
 		return h, sum, err
 	}
 	defer os.Remove(part.Name()) //nolint:errcheck // already renamed on success
-	h, sum, err = receiveBackup(ctx, proc, in, part)
+	h, sum, err = verifyBackup(ctx, proc, "backup", io.TeeReader(in, part), -1)
 	if err := errors.Join(err, part.Sync(), part.Close()); err != nil {
 		return h, sum, err
 	}
@@ -114,18 +118,13 @@ func publish(part, file string, force bool) error {
 	return os.Rename(part, file)
 }
 
-// receiveBackup copies a backup to out and verifies it.
-func receiveBackup(ctx context.Context, proc *process, in io.Reader, out io.Writer) (store.Header, attendance.Hash, error) {
-	bar := proc.bar("backup")
-	counted := &countingReader{r: io.TeeReader(in, out), seen: func(n int64) { bar.Set(n, -1) }}
-	h, sum, err := store.Verify(ctx, counted)
-	if err != nil {
-		bar.Stop()
-		return h, sum, err
-	}
-	bar.Set(counted.n, 1)
-	bar.Done()
-	return h, sum, nil
+// verifyBackup reads and verifies a backup, with a progress bar. Its size is -1 if it is unknown.
+func verifyBackup(ctx context.Context, proc *process, label string, in io.Reader, size int64) (
+	store.Header, attendance.Hash, error,
+) {
+	show, end := proc.bar(label, size)
+	defer end()
+	return store.Verify(ctx, &countingReader{r: in, seen: show})
 }
 
 // countingReader counts the bytes that are read through it.
@@ -144,9 +143,19 @@ func (c *countingReader) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// bar returns a progress bar on standard error.
-func (proc *process) bar(label string) *progress.Bar {
-	return progress.New(proc.stderr, logs.IsTerminal(proc.stderr), label)
+// bar draws a progress bar if standard error is a terminal. total is -1 if it is unknown. show sets the number of bytes
+// done. end removes the bar, and may be called again.
+//
+//nolint:errcheck // A bar that cannot be drawn must not stop a backup or a restore.
+func (proc *process) bar(label string, total int64) (show func(done int64), end func()) {
+	if !logs.IsTerminal(proc.stderr) {
+		return func(int64) {}, func() {}
+	}
+	bar := progressbar.NewOptions64(total, progressbar.OptionSetWriter(proc.stderr),
+		progressbar.OptionSetDescription(label), progressbar.OptionSetWidth(15),
+		progressbar.OptionShowBytes(true), progressbar.OptionShowCount(), progressbar.OptionClearOnFinish(),
+		progressbar.OptionThrottle(100*time.Millisecond), progressbar.OptionSetSpinnerChangeInterval(0))
+	return func(done int64) { bar.Set64(done) }, sync.OnceFunc(func() { bar.Clear() })
 }
 
 // describeBackup prints how a backup is protected and what it contains. A cluster without a key encrypts with the
@@ -166,7 +175,7 @@ func describeBackup(out io.Writer, h store.Header, sum attendance.Hash) error {
 	}
 	_, err = fmt.Fprintf(out, "cluster %s, epoch %d, index %d, term %d, schema %d\n"+
 		"events up to %d, the last one decided %s\n%s uncompressed, SHA-256 %s\n",
-		h.Cluster, h.Epoch, h.Index, h.Term, h.Schema, h.Seq, formatTime(h.Clock), progress.Bytes(int64(h.Size)), sum)
+		h.Cluster, h.Epoch, h.Index, h.Term, h.Schema, h.Seq, formatTime(h.Clock), humanize.Bytes(h.Size), sum)
 	return err
 }
 

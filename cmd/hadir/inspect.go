@@ -11,10 +11,11 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/dustin/go-humanize"
+
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster/offline"
 	"github.com/hadir-school/hadir/internal/logs"
-	"github.com/hadir-school/hadir/internal/progress"
 )
 
 // inspectCmd shows the data of a stopped node.
@@ -174,10 +175,11 @@ func (v inspection) write(out io.Writer) error {
 		row(heading(i, "members"), "%s at %s, %s%s", s.ID, s.Address, choose(s.Voter, "voter", "no vote"), choose(s.Self, " (this node)", ""))
 	}
 	for i, s := range v.Snapshots {
-		row(heading(i, "snapshots"), "entry %d of term %d, events up to %d, %s", s.Index, s.Term, s.Seq, progress.Bytes(s.Bytes))
+		row(heading(i, "snapshots"), "entry %d of term %d, events up to %d, %s",
+			s.Index, s.Term, s.Seq, humanize.Bytes(uint64(s.Bytes)))
 	}
 	for i, name := range slices.Sorted(maps.Keys(v.Sizes)) {
-		row(heading(i, "size"), "%s %s", name, progress.Bytes(v.Sizes[name]))
+		row(heading(i, "size"), "%s %s", name, humanize.Bytes(uint64(v.Sizes[name])))
 	}
 	for i, e := range v.Events {
 		subject := e.Note

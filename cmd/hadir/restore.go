@@ -41,7 +41,7 @@ func (c *restoreCmd) Run(proc *process) error {
 	}
 
 	// Send the backup, with a progress bar.
-	bar := proc.bar("sending")
+	show, end := proc.bar("sending", size)
 	var mu sync.Mutex
 	answered := false // after an early response, net/http may still read the backup in a goroutine of its own
 	sent := func(n int64) {
@@ -50,9 +50,9 @@ func (c *restoreCmd) Run(proc *process) error {
 		if answered {
 			return
 		}
-		bar.Set(n, float64(n)/float64(size))
+		show(n)
 		if n == size {
-			bar.Done()
+			end()
 			fmt.Fprintln(proc.stderr, "restoring …")
 		}
 	}
@@ -60,8 +60,8 @@ func (c *restoreCmd) Run(proc *process) error {
 	mu.Lock()
 	answered = true
 	mu.Unlock()
+	end()
 	if err != nil {
-		bar.Stop()
 		return err
 	}
 	fmt.Fprintf(proc.stdout, "restored: events up to %d, epoch %s\n", done.Seq, done.Epoch)
@@ -137,14 +137,10 @@ func checkBackup(ctx context.Context, proc *process, f *os.File) (size int64, er
 	if !info.Mode().IsRegular() {
 		return 0, errors.New("not a regular file: a backup is read twice")
 	}
-	bar := proc.bar("checking")
-	counted := &countingReader{r: f, seen: func(n int64) { bar.Set(n, float64(n)/float64(info.Size())) }}
-	h, sum, err := store.Verify(ctx, counted)
+	h, sum, err := verifyBackup(ctx, proc, "checking", f, info.Size())
 	if err != nil {
-		bar.Stop()
 		return 0, err
 	}
-	bar.Done()
 	if err := describeBackup(proc.stderr, h, sum); err != nil {
 		return 0, err
 	}

@@ -15,7 +15,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/hadir-school/hadir/internal/progress"
+	"github.com/dustin/go-humanize"
+
 	"github.com/hadir-school/hadir/node/choices"
 	"github.com/hadir-school/hadir/node/local"
 	"github.com/hadir-school/hadir/school/site/health"
@@ -260,7 +261,7 @@ func (h *Host) printList(machine findings, rows []row) error {
 		if !r.copied.IsZero() {
 			copied = fmt.Sprintf("%d min ago", h.Clock.Now().Sub(r.copied)/time.Minute)
 		}
-		version, size := cmp.Or(r.version, "-"), progress.Bytes(r.size)
+		version, size := cmp.Or(r.version, "-"), humanize.Bytes(uint64(r.size))
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", r.name, verdict, version, size, copied)
 	}
 	if err := table.Flush(); err != nil {
