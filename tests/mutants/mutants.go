@@ -481,7 +481,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "club-sees-guardians", breaks: "the teacher of a department sees the numbers of guardians",
-		edits: []edit{{"school/access/rights.go", "{ownClasses, anyDay,", "{ownGroups, anyDay,"}},
+		edits: []edit{{"school/access/permissions.go", "{ownClasses, anyDay,", "{ownGroups, anyDay,"}},
 		pkgs:  []string{"./tests/http"}, run: "TestOnlyTeachersInChargeSeeGuardians",
 	},
 	{
@@ -681,7 +681,7 @@ var mutants = append([]mutant{
 	{
 		name: "flat-battery-rewrites-days", breaks: "any clock is believed, and memberships are dated by it",
 		edits: []edit{
-			{"cluster/siteclock/judge.go", "case e.Stored == 0:", "case e.Stored >= 0:"},
+			{"cluster/siteclock/evaluate.go", "case e.Stored == 0:", "case e.Stored >= 0:"},
 			{"fsm/day.go", "today < last && a.level < attendance.ClockLevel", "today < last"},
 		},
 		pkgs: []string{"./cluster/siteclock"}, simulated: true,
@@ -693,7 +693,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "expiry-by-the-clock-alone", breaks: "data expires after a long gap that only a machine vouches for",
-		edits: []edit{{"cluster/siteclock/judge.go", "v.Time >= v.Settles", "true"}},
+		edits: []edit{{"cluster/siteclock/evaluate.go", "v.Time >= v.Settles", "true"}},
 		pkgs:  []string{"./cluster/siteclock"},
 	},
 	{

@@ -60,10 +60,10 @@ var replayMutants = []mutant{
 
 	// Level 16.
 	fold("old-clock-offer", "fsm/clockrun.go", "a.level < attendance.ClockRunLevel"),
-	fold("shift-duplicate", "store/shifts.go", "&& r.meta.Level >= attendance.ClockRunLevel"),
-	fold("shift-facts", "store/shifts.go", "return r.meta.Level >= attendance.ClockRunLevel"),
-	fold("lost-receipt", "fsm/shift.go", "a.level < attendance.DoubtLevel"),
-	fold("session-extension", "fsm/session.go", "Level >= attendance.ExtensionLevel"),
+	fold("shift-duplicate", "store/timecorrections.go", "&& r.meta.Level >= attendance.ClockRunLevel"),
+	fold("shift-facts", "store/timecorrections.go", "return r.meta.Level >= attendance.ClockRunLevel"),
+	fold("lost-receipt", "fsm/timecorrection.go", "a.level < attendance.DoubtLevel"),
+	fold("session-extension", "fsm/signin.go", "Level >= attendance.ExtensionLevel"),
 	fold("new-rules-from", upkeep, "m.Level >= attendance.ObservationLevel"),
 	fold("new-rules-to", upkeep, "level < attendance.ObservationLevel"),
 
@@ -81,7 +81,7 @@ var replayMutants = []mutant{
 	fold("mention-lists", "fsm/shiftrolls.go", "a.level >= attendance.MentionLevel"),
 	fold("mention-counts", "fsm/shiftobservations.go", "r.level < attendance.MentionLevel {\n\t\treturn r."),
 	fold("mention-row", "fsm/shiftobservations.go", "r.level < attendance.MentionLevel {\n\t\treturn slices."),
-	fold("old-clock-covers", "store/shifts.go", "r.meta.Level < attendance.OldClockLevel"),
+	fold("old-clock-covers", "store/timecorrections.go", "r.meta.Level < attendance.OldClockLevel"),
 
 	// Level 20.
 	fold("graduate-last-day", "fsm/lastday.go", "a.level < attendance.LastDayLevel"),
@@ -89,7 +89,7 @@ var replayMutants = []mutant{
 	fold("earlier-leavers-to", "fsm/lastday.go", "|| level < attendance.LastDayLevel"),
 	fold("earliest-receipt", "fsm/copy.go", "a.level < attendance.ReceiptLevel"),
 	fold("redecided-retry", "store/copies.go", "r.meta.Level >= attendance.ReceiptLevel"),
-	fold("redecided-shift", "store/shifts.go", "r.meta.Level >= attendance.ReceiptLevel"),
+	fold("redecided-shift", "store/timecorrections.go", "r.meta.Level >= attendance.ReceiptLevel"),
 	fold("offline-mark", "store/read.go", "r.meta.Level >= attendance.ReceiptLevel"),
 	fold("calendar-order", "fsm/fact.go", "a.level >= attendance.CalendarOrderLevel"),
 	fold("lesson-report", "attendance/lesson.go", "level < LessonReportLevel"),
@@ -104,8 +104,8 @@ var replayMutants = []mutant{
 	fold("keep-years", "store/hold.go", "r.meta.Level >= attendance.KeepYearsLevel"),
 	fold("former-label", "fsm/people.go", "a.level >= attendance.ImprintLevel"),
 	fold("former-logo", "fsm/item.go", "a.level >= attendance.ImprintLevel"),
-	fold("sign-out-summary", "fsm/session.go", "a.level < attendance.SignOutLevel"),
-	fold("sign-out-summary-id", "fsm/session.go", "a.level >= attendance.SignOutLevel"),
+	fold("sign-out-summary", "fsm/signin.go", "a.level < attendance.SignOutLevel"),
+	fold("sign-out-summary-id", "fsm/signin.go", "a.level >= attendance.SignOutLevel"),
 	fold("replaced-fact", "fsm/fact.go", "a.level >= attendance.UndoLevel"),
 	fold("turned-away", checkin, "a.level >= attendance.UndoLevel"),
 	fold("unindexed-from", "fsm/regain.go", "a.Meta().Level >= attendance.UndoLevel"),

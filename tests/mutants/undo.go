@@ -31,7 +31,7 @@ var undoMutants = []mutant{
 	},
 	{
 		name: "undo-shifted-back", breaks: "a time correction brings back an undone check-in",
-		edits: []edit{{"store/shifts.go", "replaced || r.IsUndone(e.Seq) {", "replaced {"}},
+		edits: []edit{{"store/timecorrections.go", "replaced || r.IsUndone(e.Seq) {", "replaced {"}},
 		pkgs:  fsmTests, run: "^TestTimeCorrectionSkipsWhatWasUndone$",
 	},
 	{
