@@ -299,9 +299,9 @@ linters:
           pkg: ^log$
           msg: Halt is injected below httpapi
         # A handler decodes, calls school, and encodes.
-        - pattern: ^attendance\.Judge$
+        - pattern: ^attendance\.Evaluate$
           pkg: ^github\.com/hadir-school/hadir/attendance$
-          msg: only school judges a letter
+          msg: only school computes an attendance code
         - pattern: \.(Caller|Request|Cluster|Node|API|Site|Authenticator)\.(Change|Propose|Step|Audit|AuditChange|Command|Submit)$
           pkg: ^github\.com/hadir-school/hadir/
           msg: only school proposes a command

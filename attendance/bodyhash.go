@@ -21,9 +21,9 @@ func (c Command) BodyHash() BodyHash {
 	return BodyHash(sum[:16])
 }
 
-// WithOtherMark returns a check-in with the opposite value of CheckIn.Offline, and any other command unchanged. A
+// WithOfflineFlipped returns a check-in with the opposite value of CheckIn.Offline, and any other command unchanged. A
 // client sets that mark when a check-in has waited for long, so the copies of one check-in may differ in it.
-func (c Command) WithOtherMark() Command {
+func (c Command) WithOfflineFlipped() Command {
 	if b, ok := c.Body.(CheckIn); ok {
 		b.Offline = !b.Offline
 		c.Body = b
@@ -34,7 +34,7 @@ func (c Command) WithOtherMark() Command {
 // IsCopyOf reports whether two commands with the same idempotency key are the same request.
 func (c Command) IsCopyOf(other Command) bool {
 	hash := other.BodyHash()
-	return c.BodyHash() == hash || c.WithOtherMark().BodyHash() == hash
+	return c.BodyHash() == hash || c.WithOfflineFlipped().BodyHash() == hash
 }
 
 // The canon methods of command bodies write the input of [Command.BodyHash]. A field that a later release added is
@@ -115,26 +115,26 @@ func (b Join) canon(c codec) {
 func (b UndoPromotion) canon(c codec) { c.fields(&b.From) }
 func (BeginDay) canon(codec)          {}
 
-func (b ListSession) canon(c codec) { SessionEnd{b.UserID, b.ID}.canon(c) }
-func (b EndSession) canon(c codec)  { SessionEnd{b.UserID, b.ID}.canon(c) }
+func (b ListSignIn) canon(c codec) { SignInEnd{b.UserID, b.ID}.canon(c) }
+func (b EndSignIn) canon(c codec)  { SignInEnd{b.UserID, b.ID}.canon(c) }
 
 func (b PutGroup) canon(c codec) {
 	c.fields(&b.GroupID, &b.Name, (*uint8)(&b.Kind), &b.AddMembers, &b.RemoveMembers, &b.AddTeachers, &b.RemoveTeachers)
 }
 
-func (b DeactivateUser) canon(c codec)   { c.fields(&b.UserID) }
-func (b EraseUser) canon(c codec)        { c.fields(&b.UserID) }
-func (b SetPassword) canon(c codec)      { c.fields(&b.UserID) }
-func (b DeleteGroup) canon(c codec)      { c.fields(&b.GroupID) }
-func (b SetParams) canon(c codec)        { b.Params.canon(c) }
-func (b SetClock) canon(c codec)         { c.fields(&b.Clock) }
-func (b SetLevel) canon(c codec)         { c.fields(&b.Level) }
-func (b RotateSecret) canon(c codec)     { c.fields(&b.Name, &b.DropPrevious) }
-func (b BumpSessionEpoch) canon(c codec) { c.fields(&b.UserID) }
-func (b ExportMark) canon(c codec)       { c.fields(&b.Target, &b.Seq, &b.Retired) }
-func (b Prune) canon(c codec)            { c.fields(&b.Floor, &b.ThroughSeq) }
-func (b RevokeToken) canon(c codec)      { c.fields(&b.TokenID) }
-func (b Audit) canon(c codec)            { c.fields(&b.Action, &b.Subject, &b.Note) }
+func (b DeactivateUser) canon(c codec)  { c.fields(&b.UserID) }
+func (b EraseUser) canon(c codec)       { c.fields(&b.UserID) }
+func (b SetPassword) canon(c codec)     { c.fields(&b.UserID) }
+func (b DeleteGroup) canon(c codec)     { c.fields(&b.GroupID) }
+func (b SetParams) canon(c codec)       { b.Params.canon(c) }
+func (b SetClock) canon(c codec)        { c.fields(&b.Clock) }
+func (b SetLevel) canon(c codec)        { c.fields(&b.Level) }
+func (b RotateSecret) canon(c codec)    { c.fields(&b.Name, &b.DropPrevious) }
+func (b BumpSignInEpoch) canon(c codec) { c.fields(&b.UserID) }
+func (b PutWatermark) canon(c codec)    { c.fields(&b.Target, &b.Seq, &b.Retired) }
+func (b Prune) canon(c codec)           { c.fields(&b.Floor, &b.ThroughSeq) }
+func (b RevokeToken) canon(c codec)     { c.fields(&b.TokenID) }
+func (b Audit) canon(c codec)           { c.fields(&b.Action, &b.Subject, &b.Note) }
 
 func (b PutToken) canon(c codec) {
 	c.fields(&b.TokenID, &b.Name, &b.Groups)

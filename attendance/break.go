@@ -57,7 +57,7 @@ func (v *Version) checkBreaks() error {
 
 // Break returns the break on a day of the person whose data f holds. On a special day, which has other hours than the
 // weekly schedule, the weekday's usual break applies if it lies within those hours.
-func (f *JudgeInput) Break(day Day) Break {
+func (f *EvalInput) Break(day Day) Break {
 	v := f.Version(day)
 	if v == nil {
 		return Break{}

@@ -31,7 +31,7 @@ func TestBreakIsDeductedOnce(t *testing.T) {
 		{nil, noon, "in 07:00, out 14:00", "07:00"},
 	} {
 		f := story(t, c.sessions, c.events) // Its sessions are special hours.
-		without := Judge(f, storyDay, MaxMillis)
+		without := Evaluate(f, storyDay, MaxMillis)
 
 		v := Version{Since: storyDay}
 		v.Breaks[storyDay.Weekday()] = c.pause
@@ -40,7 +40,7 @@ func TestBreakIsDeductedOnce(t *testing.T) {
 		if got := toldWork(f, storyDay, MaxMillis); got != c.want {
 			t.Errorf("%s: got %s, want %s", c.events, got, c.want)
 		}
-		if !slices.Equal(Judge(f, storyDay, MaxMillis).Marks, without.Marks) {
+		if !slices.Equal(Evaluate(f, storyDay, MaxMillis).Marks, without.Marks) {
 			t.Errorf("%s: the break changes a mark", c.events)
 		}
 	}

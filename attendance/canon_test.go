@@ -223,7 +223,10 @@ func examples() []example {
 	duplicate.Winner, duplicate.Delta, duplicate.FirstSeenAt, duplicate.UpdatedAt = 41, -180_000, 1_763_999_820_000, 1_764_000_000_002
 	reviewed := duplicate
 	reviewed.ReviewOf, reviewed.Note = 40, "dilihat di gerbang ✓"
-	user := User{ID: 7, Name: "Siti Nurhaliza", Email: "Siti@sekolah.id", Role: Teacher, Active: true, SessionEpoch: 3, CreatedAt: 11, UpdatedAt: 12}
+	user := User{
+		ID: 7, Name: "Siti Nurhaliza", Email: "Siti@sekolah.id", Role: Teacher, Active: true, SignInEpoch: 3,
+		CreatedAt: 11, UpdatedAt: 12,
+	}
 	group := Group{ID: 4, Name: "XII IPA 1", Kind: Class, Members: 36, Teachers: 2, CreatedAt: 13, UpdatedAt: 14}
 	params := DefaultParams()
 	params.Zone.Changes = append(params.Zone.Changes, ZoneChange{From: 1_800_000_000_000, OffsetS: -3600})
@@ -233,7 +236,7 @@ func examples() []example {
 		TapAccepted: tap, TapDuplicate: duplicate, TapReview: tap, TapRejected: tap, ReviewAccepted: reviewed, ReviewDuplicate: reviewed,
 		ReviewRejected: reviewed, ClaimAccepted: reviewed, ClaimRejected: reviewed,
 		UserCreated: UserChange{User: user}, UserUpdated: UserChange{User: user}, UserDeactivated: UserChange{User: user},
-		PasswordSet: SessionsChange{UserID: 7, Epoch: 4}, SessionsEnded: SessionsChange{Epoch: 5},
+		PasswordSet: SignInsChange{UserID: 7, Epoch: 4}, SignInsEnded: SignInsChange{Epoch: 5},
 		GroupCreated: GroupChange{
 			Group: group, AddedMembers: []uint64{1, 300}, RemovedMembers: []uint64{2}, AddedTeachers: []uint64{3}, RemovedTeachers: []uint64{4, 5, 6},
 		},
@@ -247,7 +250,7 @@ func examples() []example {
 		MembershipSet: MembershipChange{
 			GroupID: 4, Users: []uint64{7}, AsTeachers: true, DayRange: DayRange{20647, 20648},
 		},
-		Promoted: promotion, PromotionUndone: promotion, SignedOut: SessionEnd{UserID: 7, ID: 9},
+		Promoted: promotion, PromotionUndone: promotion, SignedOut: SignInEnd{UserID: 7, ID: 9},
 		UserErased:  UserChange{User{ID: 7, Role: Student}.Erase(20)},
 		FactCreated: Fact{1, 2, Schedule{"Pagi", []Version{{20647, Week{{NewHours(420, 855)}}, Breaks{}}}}},
 		FactUpdated: Fact{1, 2, Note{
@@ -329,8 +332,8 @@ func exampleBodies() []Body {
 		SetClock{Clock: 1_764_000_000_000},
 		SetLevel{Level: 1},
 		RotateSecret{Name: "session", Value: []byte("0123456789abcdef"), DropPrevious: true},
-		BumpSessionEpoch{UserID: 7},
-		ExportMark{Target: "mysql", Seq: 40, Retired: true},
+		BumpSignInEpoch{UserID: 7},
+		PutWatermark{Target: "mysql", Seq: 40, Retired: true},
 		Resolve{Seq: 40, Accept: true, Note: "seen"},
 		Prune{Floor: 1_763_000_000_000, ThroughSeq: 30},
 		Verify{Seq: 40, Hash: Hash{1, 31: 2}},
@@ -341,8 +344,8 @@ func exampleBodies() []Body {
 		Promote{From: 4, To: 5, On: 20647, Except: []uint64{7}},
 		UndoPromotion{From: 4},
 		BeginDay{},
-		ListSession{UserID: 7, ID: 9, Expires: 20, Device: "Chrome"},
-		EndSession{UserID: 7, ID: 9, Expires: 20, Device: "Chrome"},
+		ListSignIn{UserID: 7, ID: 9, Expires: 20, Device: "Chrome"},
+		EndSignIn{UserID: 7, ID: 9, Expires: 20, Device: "Chrome"},
 		EraseUser{UserID: 7},
 		PutFact{1, 2, SpecialDay{
 			"Ujian", Dates{20647, 20648}, []uint64{4}, []Hours{NewHours(450, 720)}, true, 0, Exception{}, Ends{}, 0,
@@ -355,7 +358,9 @@ func exampleBodies() []Body {
 			Note:  Note{Dates: Dates{20647, 20648}, Code: OnDuty, State: Approved, Until: Bound{true, 600}},
 			Users: []uint64{7}, Groups: []uint64{4},
 		},
-		PutShift{Shift{3, 40, Span{1_764_000_000_000, 1_764_000_300_000}, -25_200_000, ShiftRunning}},
+		PutTimeCorrection{
+			TimeCorrection{3, 40, Span{1_764_000_000_000, 1_764_000_300_000}, -25_200_000, TimeCorrectionRunning},
+		},
 		PutRoll{Request: [32]byte{1, 2}, Call: RollCall{GroupID: 4, Day: 20647, Session: 1}, Reason: "roll call"},
 		ReplaceSecrets{GroupID: 4, Kind: GuardianLinks, Users: []uint64{7}, Seed: [32]byte{1}},
 		PutClockRun{ClockRun{First: 41, Began: 1_764_000_300_000, After: 1_764_000_000_000, IsStart: true}},
@@ -422,7 +427,7 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 		"put_fact Seq": true, "delete_fact Seq": true, "put_batch Seq": true, "put_batch Members": true,
 		"replace_secrets Users": true, "replace_secrets Seed": true, "upload IsMisdated": true,
 	}
-	for _, field := range []string{"Seq", "Call", "Letters", "Withdrawn", "Reason", "Observations"} { // derived
+	for _, field := range []string{"Seq", "Call", "Codes", "Withdrawn", "Reason", "Observations"} { // derived
 		added["put_roll "+field] = true
 	}
 	for _, field := range []string{"Epoch", "Global", "Issued", "Expires", "Device"} { // the id determines them

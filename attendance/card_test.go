@@ -90,7 +90,7 @@ func TestGateExpectsDeparturesAroundTheEndOfEachSession(t *testing.T) {
 		"[07:15 11:31 31:15 35:31]":                         {NewHours(420, 450)},
 		"[]":                                                nil,
 	} {
-		f := JudgeInput{Zone: DefaultParams().Zone, Entered: []Fact{
+		f := EvalInput{Zone: DefaultParams().Zone, Entered: []Fact{
 			{ID: 1, Content: Schedule{Versions: []Version{{Week: Week{sessions, sessions}}}}},
 			{ID: 1, Content: Assignment{ScheduleID: 1, DayRange: monday.Onwards()}},
 		}}

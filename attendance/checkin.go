@@ -31,7 +31,7 @@ type CheckIn struct {
 	GateCode bool      // the user's own check-in included a fresh gate code
 	Phone    PhoneID   // the phone that signed the user's own check-in
 	// For a claim, Session is the interval around ClientTime that belongs to the same block of school hours; see
-	// [JudgeInput.SessionSpan]. It is zero if unknown.
+	// [EvalInput.SessionSpan]. It is zero if unknown.
 	Session  Span
 	OnlineAt Millis // for a claim: when its sender was online between ClientTime and receipt; 0 if unknown
 

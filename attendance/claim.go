@@ -41,9 +41,9 @@ func (p Params) ClaimExpired(level uint32, at, received Millis, session Span) bo
 
 // SessionSpan returns the interval around t in which all check-ins of the given kind belong to the same session. If t
 // is outside all sessions, it returns the gap between them, limited to the day.
-func (f *JudgeInput) SessionSpan(kind Kind, t Millis) Span {
+func (f *EvalInput) SessionSpan(kind Kind, t Millis) Span {
 	day, _ := f.Zone.Day(t)
-	j := newJudge(f, day, t, nil)
+	j := newEvaluator(f, day, t, nil)
 	sessionOf := j.sessionOfArrival
 	if kind == Out {
 		// The session of a departure depends on the sessions for which the person had arrived before it.
@@ -68,7 +68,7 @@ func (f *JudgeInput) SessionSpan(kind Kind, t Millis) Span {
 }
 
 // withinReach appends the records of the days j.reach to seen, and also returns the claims of those days.
-func (j *judge) withinReach(seen []Sighting) ([]Sighting, []Claim) {
+func (j *evaluator) withinReach(seen []Sighting) ([]Sighting, []Claim) {
 	from, until := j.Zone.Bounds(j.reach)
 	for _, x := range j.Records {
 		if from <= x.At && x.At < until {
@@ -81,7 +81,7 @@ func (j *judge) withinReach(seen []Sighting) ([]Sighting, []Claim) {
 }
 
 // withClaims returns the records of the days j.reach, and all claims of those days as if they were accepted.
-func (j *judge) withClaims() []Sighting {
+func (j *evaluator) withClaims() []Sighting {
 	seen, claims := j.withinReach(nil)
 	for _, c := range claims {
 		seen = with(seen, c, c.At)
@@ -91,7 +91,7 @@ func (j *judge) withClaims() []Sighting {
 
 // admitClaims returns the check-ins that count on the days j.reach: the records, and the claims that need no review.
 // doubted contains the other claims. seen reuses the memory of buffer.
-func (j *judge) admitClaims(buffer []Sighting) (seen []Sighting, doubted []Claim) {
+func (j *evaluator) admitClaims(buffer []Sighting) (seen []Sighting, doubted []Claim) {
 	seen, claims := j.withinReach(buffer)
 	for _, c := range claims {
 		if j.isHarmless(c, seen) {
@@ -109,7 +109,7 @@ func (j *judge) admitClaims(buffer []Sighting) (seen []Sighting, doubted []Claim
 //   - changes the arrival, and the delivery would not, or would lead to another attendance code;
 //   - replaces a recorded departure, and the delivery would not; or
 //   - is a return that changes the minutes of an early departure, and the delivery would not.
-func (j *judge) isHarmless(c Claim, seen []Sighting) bool {
+func (j *evaluator) isHarmless(c Claim, seen []Sighting) bool {
 	claimed, delivered := j.marks(with(seen, c, c.At)), j.marks(with(seen, c, c.Delivered))
 	for i, m := range j.marks(seen) {
 		gains := false

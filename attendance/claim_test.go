@@ -23,7 +23,7 @@ func TestSessionSpanHasTheTimesOfOneSession(t *testing.T) {
 		"arrival before midnight":       {night, In, 23 * h, 7*h + 1, 31*h + 1},
 		"departure after midnight":      {night, Out, 7 * h, -7*h - 30, 11*h + 1},
 	} {
-		f := JudgeInput{
+		f := EvalInput{
 			Zone:    DefaultParams().Zone,
 			Entered: []Fact{{Content: SpecialDay{Dates: Dates{day - 2, day + 2}, Sessions: tc.sessions}}},
 		}

@@ -19,7 +19,7 @@ const MaxDrift = 10 * MinuteMillis
 
 // ClockRun is an interval during which the cluster's clock ran without a restart or a step, which is a jump of more
 // than MaxDrift. For example, if the clock shows 13:45 and is set to 06:45, a new run begins with After 13:45 and Began
-// 06:45. All timestamps in a run have the same error, so a time correction ([Shift]) covers at most one run.
+// 06:45. All timestamps in a run have the same error, so a time correction ([TimeCorrection]) covers at most one run.
 type ClockRun struct {
 	First   uint64 // seq of the run's first event
 	Began   Millis
@@ -65,15 +65,17 @@ func (all ClockRuns) Current() ClockRun {
 }
 
 // Offer returns a proposed time correction that moves run i by the given amount. Run i must not be the current run.
-func (all ClockRuns) Offer(i int, by Millis) Shift {
+func (all ClockRuns) Offer(i int, by Millis) TimeCorrection {
 	s, next := all[i], all[i+1]
-	return Shift{First: s.First, Last: next.First - 1, Span: Span{s.Began, next.After + 1}, By: by, State: ShiftOffered}
+	return TimeCorrection{
+		First: s.First, Last: next.First - 1, Span: Span{s.Began, next.After + 1}, By: by, State: TimeCorrectionOffered,
+	}
 }
 
 // After returns the index of the run that begins right after the events that the time correction s covers, or -1 if
 // there is none. It also returns -1 if the times that s corrects precede the run that contains those events. s is then
 // about card scans that a device had buffered during an earlier run.
-func (all ClockRuns) After(s Shift) int {
+func (all ClockRuns) After(s TimeCorrection) int {
 	i := slices.IndexFunc(all, func(next ClockRun) bool { return next.First == s.Last+1 })
 	if i > 0 && s.Until <= all[i-1].Began {
 		return -1

@@ -15,7 +15,7 @@ import (
 // anew on each read, so a [Closing] stores what was signed, as a [Fact].
 //
 // An attendance code is the result for one person in one session, such as present, late or absent. A day has up to two
-// sessions, such as a morning and an afternoon, and [Letters] holds their codes.
+// sessions, such as a morning and an afternoon, and [DayCodes] holds their codes.
 
 // MonthLayout is the form of a month in the API.
 const MonthLayout = "2006-01"
@@ -117,7 +117,7 @@ func (x Closing) isLarge() bool { return len(x.Lines) > maxSmallLines }
 // Line contains one person's attendance codes for consecutive days.
 type Line struct {
 	UserID  uint64
-	Days    []Letters
+	Days    []DayCodes
 	Minutes WorkMinutes // totals of all days; zero unless Closing.HasMinutes
 }
 
@@ -161,7 +161,7 @@ func (x Closing) check() error {
 	// The lines must be ascending by user, and have valid codes for each day of the month.
 	var last uint64
 	for _, l := range x.Lines {
-		if l.UserID <= last || len(l.Days) != days.Len() || slices.ContainsFunc(l.Days, Letters.isInvalid) {
+		if l.UserID <= last || len(l.Days) != days.Len() || slices.ContainsFunc(l.Days, DayCodes.isInvalid) {
 			return fmt.Errorf("line of user %d is out of order or not valid", l.UserID)
 		}
 		if m := l.Minutes; min(m.Worked, m.Late, m.Early) < 0 || (!x.HasMinutes && m != WorkMinutes{}) {
@@ -173,7 +173,7 @@ func (x Closing) check() error {
 }
 
 // isInvalid reports whether a code is out of range, or the second session has a code and the first has none.
-func (l Letters) isInvalid() bool { return max(l[0], l[1]) > Unknown || (l[0] == 0 && l[1] != 0) }
+func (l DayCodes) isInvalid() bool { return max(l[0], l[1]) > Unknown || (l[0] == 0 && l[1] != 0) }
 
 // canon writes or reads the fields of the stored form. Fields that were added later are appended in further layouts,
 // each with a pair of methods: has… reports whether the layout is needed, and canon… encodes it.
@@ -244,6 +244,6 @@ func (l *Line) canon(c codec) {
 	}
 	l.Days = slices.Grow(l.Days, len(packed))
 	for _, b := range packed {
-		l.Days = append(l.Days, Letters{Code(b & 0xf), Code(b >> 4)})
+		l.Days = append(l.Days, DayCodes{Code(b & 0xf), Code(b >> 4)})
 	}
 }

@@ -23,7 +23,7 @@ func TestClosingOfAHundredPeopleFitsInACommand(t *testing.T) {
 	name := strings.Repeat("x", MaxName)
 	x := Closing{GroupID: 1 << 20, Month: 20_788, Revision: 1_000, Name: name, Reason: name} // December
 	for user := range uint64(maxSmallLines) {
-		x.Lines = append(x.Lines, Line{UserID: 1<<20 + user, Days: slices.Repeat([]Letters{{Absent, Absent}}, 31)})
+		x.Lines = append(x.Lines, Line{UserID: 1<<20 + user, Days: slices.Repeat([]DayCodes{{Absent, Absent}}, 31)})
 	}
 	c := Command{
 		Principal: Principal{UserPrincipal, 1 << 20}, Key: name[:MaxKey], Node: name[:MaxNodeID],
@@ -50,7 +50,7 @@ func TestClosingOfAHundredPeopleFitsInACommand(t *testing.T) {
 
 func TestLargeClosingFitsInAnEntry(t *testing.T) {
 	const month = 31 * DayMinutes
-	name, days := strings.Repeat("x", MaxName), slices.Repeat([]Letters{{Absent, Absent}}, 31)
+	name, days := strings.Repeat("x", MaxName), slices.Repeat([]DayCodes{{Absent, Absent}}, 31)
 	for _, tt := range []struct {
 		people uint64
 		ok     bool
@@ -108,7 +108,7 @@ func TestMinutesNeedAnEdition(t *testing.T) {
 		{firstEdition, true, WorkMinutes{Early: -1}, false},
 	} {
 		put := PutFact{Content: Closing{
-			GroupID: 1, Month: 20_758, Revision: 1, Name: "X", Lines: []Line{{3, make([]Letters, 30), c.minutes}},
+			GroupID: 1, Month: 20_758, Revision: 1, Name: "X", Lines: []Line{{3, make([]DayCodes, 30), c.minutes}},
 			Edition: c.edition, HasMinutes: c.hasMinutes,
 		}}
 		if err := put.check(); (err == nil) != c.isValid {
@@ -119,7 +119,7 @@ func TestMinutesNeedAnEdition(t *testing.T) {
 
 func TestFingerprintCoversOnlyTheResults(t *testing.T) {
 	closing := func(change func(*Closing)) string {
-		lines := []Line{{UserID: 3, Days: []Letters{{Present, Late}, {Sick}}}}
+		lines := []Line{{UserID: 3, Days: []DayCodes{{Present, Late}, {Sick}}}}
 		x := Closing{GroupID: 1, Month: 20_758, Revision: 1, Name: "X", Lines: lines}
 		change(&x)
 		return x.Fingerprint()

@@ -11,13 +11,13 @@ import "slices"
 //
 // The scouts are a club for Ani of class 7A. A work placement whose hours replace those of her class is not, and
 // neither is a department for its staff, or for a pupil without a class.
-func (f *JudgeInput) IsClub(day Day, group uint64) bool {
+func (f *EvalInput) IsClub(day Day, group uint64) bool {
 	return !f.IsStaff && f.isDepartment(day, group) && f.hasClass(day) && !f.hasHoursOf(day, group)
 }
 
 // hasHoursOf reports whether a group's schedule or special day applies to the person on a day. A schedule of the
 // person's own does not take her out of that group's care, so it is ignored.
-func (f *JudgeInput) hasHoursOf(day Day, group uint64) bool {
+func (f *EvalInput) hasHoursOf(day Day, group uint64) bool {
 	if f.assignmentUpTo(ToGroup, day).GroupID == group {
 		return true
 	}
@@ -27,7 +27,7 @@ func (f *JudgeInput) hasHoursOf(day Day, group uint64) bool {
 }
 
 // Clubs returns the groups that are only clubs for the person on a day, in any order.
-func (f *JudgeInput) Clubs(day Day) (clubs []uint64) {
+func (f *EvalInput) Clubs(day Day) (clubs []uint64) {
 	for group := range f.Groups {
 		if f.InAny(day, group) && f.IsClub(day, group) {
 			clubs = append(clubs, group)
@@ -38,19 +38,19 @@ func (f *JudgeInput) Clubs(day Day) (clubs []uint64) {
 
 // ignores reports whether the school day disregards what a group's teacher has seen. Before [EvidenceEdition], a club
 // counted like a class.
-func (f *JudgeInput) ignores(day Day, group uint64) bool {
+func (f *EvalInput) ignores(day Day, group uint64) bool {
 	return f.IsClub(day, group) && f.Edition(day) >= EvidenceEdition
 }
 
-// WithoutClubs removes the observations of the person's clubs from all, in place. The rest is the input of [Judge].
+// WithoutClubs removes the observations of the person's clubs from all, in place. The rest is the input of [Evaluate].
 // They are removed on each read, because a group's hours can change afterwards.
-func (f *JudgeInput) WithoutClubs(all Observations) Observations {
+func (f *EvalInput) WithoutClubs(all Observations) Observations {
 	return slices.DeleteFunc(all, func(o Observed) bool { return f.ignores(o.Day, o.GroupID) })
 }
 
-// SchoolSessionOf is like [JudgeInput.SessionOf], but a club's meeting is never during school. A pupil who misses the
+// SchoolSessionOf is like [EvalInput.SessionOf], but a club's meeting is never during school. A pupil who misses the
 // scouts at 13:00 has therefore skipped nothing, unlike one who misses an elective in period 7.
-func (f *JudgeInput) SchoolSessionOf(l Lesson) (session DatedSession, isDuring bool) {
+func (f *EvalInput) SchoolSessionOf(l Lesson) (session DatedSession, isDuring bool) {
 	session, isDuring = f.SessionOf(l.Slot)
 	return session, isDuring && (l.HasPeriods || !f.ignores(session.Day, l.GroupID))
 }

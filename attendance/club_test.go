@@ -32,7 +32,7 @@ func TestDepartmentIsAClubUnlessItSetsThePupilsHours(t *testing.T) {
 			assign(scouts, ReplaceClass, Always()), Assignment{ScheduleID: 1, UserID: 9, DayRange: Always()},
 		}},
 	} {
-		f := JudgeInput{
+		f := EvalInput{
 			Groups:      map[uint64]DaySet{class: {Always()}, scouts: {Always()}, other: {Always()}},
 			Entered:     []Fact{{ID: 1, Content: Schedule{Versions: []Version{{Since: 1}}}}},
 			Departments: []uint64{scouts, other}, IsStaff: test.isStaff,

@@ -99,7 +99,7 @@ func ParsePart(name string) (Parts, bool) {
 
 // Correction manually overrides a person's times or attendance code in one session. There are two forms.
 //
-// A partial correction changes only the parts that it sets; see [JudgeInput.Corrections]. For example, correcting the
+// A partial correction changes only the parts that it sets; see [EvalInput.Corrections]. For example, correcting the
 // departure to 11:00 keeps an earlier correction of the arrival.
 //
 // A whole correction is the form that 0.2.0 stored. It replaces all earlier whole corrections, and NoTime in it

@@ -39,7 +39,7 @@ func (s Corrections) In() Override { return s.in.Override }
 func (s Corrections) Out() Override { return s.out.Override }
 
 // Corrections returns the combined corrections of a session, applied in the order in which they were entered.
-func (f *JudgeInput) Corrections(day Day, session uint8) (s Corrections) {
+func (f *EvalInput) Corrections(day Day, session uint8) (s Corrections) {
 	var partial []Correction
 	for _, fact := range f.Entered {
 		switch c, ok := fact.Content.(Correction); {

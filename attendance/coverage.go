@@ -9,7 +9,7 @@ import "slices"
 // first day with a schedule. If those are 4, 25 and 26 January, a report of the semester covers the days from 26
 // January on.
 //
-// A [JudgeInput] holds all the data from which one person's attendance is computed. In its methods, "the person" is
+// A [EvalInput] holds all the data from which one person's attendance is computed. In its methods, "the person" is
 // that person.
 type Coverage struct {
 	Period DayRange
@@ -36,7 +36,7 @@ func (c Coverage) With(other Coverage) Coverage {
 //
 // Days off at the start do not make the coverage partial: a class that begins on 12 July, after the holidays, covers
 // all of July.
-func (f *JudgeInput) Coverage(p DayRange, group uint64) Coverage {
+func (f *EvalInput) Coverage(p DayRange, group uint64) Coverage {
 	due, isMember := f.dueDays(p, group)
 	if !isMember {
 		return Coverage{}
@@ -62,7 +62,7 @@ func (f *JudgeInput) Coverage(p DayRange, group uint64) Coverage {
 //
 // A gap lies between two counted days, includes a school day, and has no day that earlier covers: the
 // totals of missed days that were copied from a paper register.
-func (f *JudgeInput) Gaps(p DayRange, group uint64, earlier []EarlierTotals) DaySet {
+func (f *EvalInput) Gaps(p DayRange, group uint64, earlier []EarlierTotals) DaySet {
 	due, _ := f.dueDays(p, group)
 	if len(due) < 2 {
 		// A gap needs two separate periods of membership.
@@ -83,7 +83,7 @@ func (f *JudgeInput) Gaps(p DayRange, group uint64, earlier []EarlierTotals) Day
 // dueDays returns the days of p on which the person is a member of group. If group is 0, it returns the days in any
 // group, except those on which a pupil is only in clubs. isMember reports whether the person is a member during p, even
 // if only of clubs.
-func (f *JudgeInput) dueDays(p DayRange, group uint64) (days DaySet, isMember bool) {
+func (f *EvalInput) dueDays(p DayRange, group uint64) (days DaySet, isMember bool) {
 	if group != 0 {
 		days = f.Groups[group].Within(p)
 		return days, len(days) > 0
@@ -98,7 +98,7 @@ func (f *JudgeInput) dueDays(p DayRange, group uint64) (days DaySet, isMember bo
 
 // firstCounted returns the first of days on which attendance counts and the person has a schedule or special hours. It
 // returns fallback if there is no such day.
-func (f *JudgeInput) firstCounted(days DaySet, fallback Day) Day {
+func (f *EvalInput) firstCounted(days DaySet, fallback Day) Day {
 	for _, p := range days {
 		for day := p.Since; day < p.Until; day++ {
 			if f.Counts(day) && (f.Version(day) != nil || len(f.Timetable(day)) > 0) {

@@ -6,7 +6,7 @@ import "slices"
 // schedule. exit.go adds the scans of people who leave early.
 //
 // A session is a block of school hours with one arrival, such as a morning. It opens for arrivals some time before its
-// start, and closes for departures some time after its end. A [JudgeInput] holds all the data from which one person's
+// start, and closes for departures some time after its end. A [EvalInput] holds all the data from which one person's
 // attendance is computed.
 
 // dawn is the time of day from which a scan can be an early arrival for the new day, instead of a late departure.
@@ -18,7 +18,7 @@ const dawn Minute = 3 * 60
 //
 // f must also cover the two adjacent days. The state machine uses the result, so changing this rule requires a new
 // command level (see [Level]), or a replay of the log would decide differently.
-func (f *JudgeInput) Direction(t Millis) Kind {
+func (f *EvalInput) Direction(t Millis) Kind {
 	day, _ := f.Zone.Day(t)
 	all := slices.Concat(f.gateSessions(day-1), f.gateSessions(day), f.gateSessions(day+1))
 	for i, s := range all {
@@ -44,7 +44,7 @@ type gateSession struct {
 
 // gateSessions returns the sessions of a day. People also come and go on a day off. Such a day gets the usual hours of
 // its weekday or, if that weekday is always free, those of the next school day in the weekly schedule.
-func (f *JudgeInput) gateSessions(day Day) (all []gateSession) {
+func (f *EvalInput) gateSessions(day Day) (all []gateSession) {
 	hours := f.Timetable(day)
 	dayOff := len(hours) == 0
 	if v := f.Version(day); v != nil {
@@ -85,7 +85,7 @@ func (s gateSession) turn(next gateSession) Millis {
 //
 // The gap between two sessions is split between them. The arrival times of the given classes are excluded, because an
 // arrival mistaken for a departure would cause an absence.
-func (f *JudgeInput) Departures(p DayRange, classes ...uint64) (spans [][2]Millis) {
+func (f *EvalInput) Departures(p DayRange, classes ...uint64) (spans [][2]Millis) {
 	// Add an interval for the end of each session. It shortens the previous interval, which lasts at most until halfway
 	// through the gap or until this session opens, whichever is later.
 	var ended Millis

@@ -9,8 +9,8 @@ import (
 const gateMonday Day = 20_780
 
 // gateFacts returns a site with a week, and further facts.
-func gateFacts(week Week, more ...Content) JudgeInput {
-	f := JudgeInput{Zone: DefaultParams().Zone, Entered: []Fact{
+func gateFacts(week Week, more ...Content) EvalInput {
+	f := EvalInput{Zone: DefaultParams().Zone, Entered: []Fact{
 		{ID: 1, Content: Schedule{Versions: []Version{{Week: week}}}},
 		{ID: 1, Content: Assignment{ScheduleID: 1, DayRange: Always()}},
 	}}
@@ -23,7 +23,7 @@ func gateFacts(week Week, more ...Content) JudgeInput {
 func weekdays(h ...Hours) Week { return Week{h, h, h, h, h} }
 
 // turnsOn returns the direction at the start of a day, and each minute in which it turns.
-func turnsOn(f JudgeInput, day Day) string {
+func turnsOn(f EvalInput, day Day) string {
 	last := f.Direction(f.Zone.Start(day))
 	turns := []string{last.String()}
 	for m := range DayMinutes {
@@ -42,7 +42,7 @@ func TestCardIsADepartureUntilTheNextSessionDrawsNear(t *testing.T) {
 	rotating := Week{{night}, {usual}}
 	special := func(day Day, h ...Hours) SpecialDay { return SpecialDay{Dates: Dates{day, day}, Sessions: h} }
 	for name, tt := range map[string]struct {
-		facts JudgeInput
+		facts EvalInput
 		day   Day
 		want  string
 	}{

@@ -15,7 +15,7 @@ type Dispute struct {
 //
 // Other evidence settles a dispute: a check-in at school, a present mark from another source, a corrected attendance
 // code, or leave that the absent mark did not come with.
-func (f *JudgeInput) Dispute(s DatedSession, m Mark) (d Dispute, ok bool) {
+func (f *EvalInput) Dispute(s DatedSession, m Mark) (d Dispute, ok bool) {
 	all := f.Observations.In(s.Day, s.Number)
 	for i, later := range all {
 		if !later.Yields.IsBlind() {

@@ -44,9 +44,9 @@
 // An attendance [Code] is the result for one person in one session, such as present, late or absent. Identifiers also
 // call it a letter, because reports print it as one.
 //
-// [Judge] computes the codes of a day from records, offline check-ins ([Claim]) and the data that people have entered
-// ([Fact]). It is the only implementation of these rules. Codes are computed on each read, and are stored only in a
-// [Closing]. The state machine depends on them only through [JudgeInput.Settle].
+// [Evaluate] computes the codes of a day from records, offline check-ins ([Claim]) and the data that people have
+// entered ([Fact]). It is the only implementation of these rules. Codes are computed on each read, and are stored only
+// in a [Closing]. The state machine depends on them only through [EvalInput.Settle].
 //
 // When sources disagree, the order of precedence is: a correction, a check-in, a leave note, and a teacher's mark. For
 // example, a pupil with a sick note for the day stays sick after a teacher marks the whole class present, but is

@@ -8,7 +8,7 @@ import (
 
 // A report card counts the missed days of a whole semester, even if the school began to use hadir in September, or the
 // pupil came from another school. Staff enter the totals for the days before, which are stored as a [Fact]. A
-// [JudgeInput] holds all the data from which one person's attendance is computed.
+// [EvalInput] holds all the data from which one person's attendance is computed.
 
 // Missed counts the whole days on which a pupil was sick, excused or absent.
 type Missed struct{ Sick, Excused, Absent int32 }
@@ -57,8 +57,8 @@ func (x EarlierTotals) CheckSum(schoolDays int) error {
 }
 
 // Lacking returns the days at the start of p that neither attendance codes nor the person's earlier totals cover. The
-// totals may be zero. The result is empty unless it includes a school day; see [JudgeInput.Coverage].
-func (f *JudgeInput) Lacking(p DayRange, earlier EarlierTotals) DayRange {
+// totals may be zero. The result is empty unless it includes a school day; see [EvalInput.Coverage].
+func (f *EvalInput) Lacking(p DayRange, earlier EarlierTotals) DayRange {
 	p.Since = max(p.Since, earlier.Last+1)
 	if p.IsEmpty() {
 		return DayRange{}
@@ -71,7 +71,7 @@ func (f *JudgeInput) Lacking(p DayRange, earlier EarlierTotals) DayRange {
 //
 // For a day without a schedule, it uses the schedule that applies on the day usual. If there is no schedule then
 // either, the day counts as a school day, unless it is entered as a holiday ([SpecialDay]).
-func (f *JudgeInput) PlannedDays(p DayRange, usual Day) (n int) {
+func (f *EvalInput) PlannedDays(p DayRange, usual Day) (n int) {
 	// always is the same person, as a member of each of their groups on every day.
 	always := *f
 	always.Groups = make(map[uint64]DaySet)

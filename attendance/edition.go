@@ -27,8 +27,8 @@ type ClosedMonth struct {
 }
 
 // Edition returns the edition of the rules for the person's day: the oldest among the closed months of the person's
-// groups, or the current edition in an open month. It returns 0 within [JudgeInput.Settle], whose rules never change.
-func (f *JudgeInput) Edition(day Day) uint32 {
+// groups, or the current edition in an open month. It returns 0 within [EvalInput.Settle], whose rules never change.
+func (f *EvalInput) Edition(day Day) uint32 {
 	if f.settles {
 		return 0
 	}

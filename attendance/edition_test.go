@@ -6,7 +6,7 @@ func TestClosedMonthKeepsTheOldestEditionOfThePersonsGroups(t *testing.T) {
 	t.Parallel()
 	month, _ := ParseMonth("2026-11")
 	joined := month.Since + 10
-	f := JudgeInput{
+	f := EvalInput{
 		Groups: map[uint64]DaySet{1: {Always()}, 2: {joined.Onwards()}},
 		Closed: []ClosedMonth{{1, month, RollHoursEdition}, {2, month, firstEdition}, {3, month, 0}},
 	}

@@ -18,9 +18,9 @@ type Effect struct {
 	Everyone bool
 	Days     DayRange
 
-	// Letters is whether attendance codes may have changed. It is false for a rejected check-in. It is also false for a
+	// Codes is whether attendance codes may have changed. It is false for a rejected check-in. It is also false for a
 	// lesson, whose observations have their own events.
-	Letters bool
+	Codes bool
 }
 
 // IsZero reports whether nothing has changed.
@@ -33,11 +33,11 @@ func (x Effect) IsZero() bool { return x.Days.IsEmpty() }
 // for a check-in. For example, a check-out on Wednesday at 00:30 may end a stay in the night session that began on
 // Monday.
 func (e Event) Effect(zone Zone) Effect {
-	everything := Effect{Everyone: true, Days: Always(), Letters: true}
+	everything := Effect{Everyone: true, Days: Always(), Codes: true}
 	today, _ := zone.Day(e.At)
 
 	switch e.Type {
-	case SessionsEnded, SignedOut, SecretRotated, TokenCreated, TokenUpdated, TokenRevoked,
+	case SignInsEnded, SignedOut, SecretRotated, TokenCreated, TokenUpdated, TokenRevoked,
 		CommandRefused, LocationsErased:
 		return Effect{}
 	case AuditNoted:
@@ -63,19 +63,19 @@ func (e Event) Effect(zone Zone) Effect {
 		if d.UserID == 0 {
 			return Effect{}
 		}
-		return Effect{Users: []uint64{d.UserID}, Days: Always(), Letters: true}
+		return Effect{Users: []uint64{d.UserID}, Days: Always(), Codes: true}
 	case PasswordSet: // A first password enables the user to check in.
-		d, _ := e.Detail.(SessionsChange)
-		return Effect{Users: []uint64{d.UserID}, Days: around(today.Onwards()), Letters: true}
+		d, _ := e.Detail.(SignInsChange)
+		return Effect{Users: []uint64{d.UserID}, Days: around(today.Onwards()), Codes: true}
 	case UserCreated:
 		d, _ := e.Detail.(UserChange)
-		return Effect{Users: []uint64{d.User.ID}, Days: around(today.Onwards()), Letters: true}
+		return Effect{Users: []uint64{d.User.ID}, Days: around(today.Onwards()), Codes: true}
 	case UserUpdated, UserDeactivated, UserErased: // A new role also holds for the past.
 		d, _ := e.Detail.(UserChange)
 		if d.User.Removed { // Her past memberships have ended, so they no longer lead to her groups.
 			return everything
 		}
-		return Effect{Users: []uint64{d.User.ID}, Days: Always(), Letters: true}
+		return Effect{Users: []uint64{d.User.ID}, Days: Always(), Codes: true}
 
 	// A change of memberships also affects non-members: a pupil who is only in a club need not attend once the school
 	// has a class. GroupUpdated has no case, and so affects all days: below ListsLevel, a group's new kind also applies
@@ -114,7 +114,7 @@ func (t Tap) effect(typ EventType, zone Zone) Effect {
 	first, _ := zone.Day(t.Span().From)
 	last, _ := zone.Day(t.Span().Until)
 	days := DayRange{first, last + 1}.Widen(nightReach).Within(Always())
-	return Effect{Users: []uint64{t.UserID}, Days: days, Letters: typ != TapRejected}
+	return Effect{Users: []uint64{t.UserID}, Days: days, Codes: typ != TapRejected}
 }
 
 // effect returns the effect of an event about a fact. The event of an update does not contain the old version of the
@@ -123,9 +123,9 @@ func (t Tap) effect(typ EventType, zone Zone) Effect {
 func (f Fact) effect(isUpdate bool) Effect {
 	switch c := f.Content.(type) {
 	case RollCall, Closing: // These are never updated, only superseded for the same group and days.
-		return Effect{Groups: c.NamedGroups(), Days: c.Days(), Letters: true}
+		return Effect{Groups: c.NamedGroups(), Days: c.Days(), Codes: true}
 	case Outage:
-		return Effect{Groups: c.Groups, Days: c.Days(), Letters: true}
+		return Effect{Groups: c.Groups, Days: c.Days(), Codes: true}
 	case Lesson:
 		x := Effect{Users: c.Pupils(), Groups: []uint64{c.GroupID}, Days: around(c.Days())}
 		if isUpdate {
@@ -133,11 +133,11 @@ func (f Fact) effect(isUpdate bool) Effect {
 		}
 		return x
 	}
-	if !f.Kind().ChangesLetters() {
+	if !f.Kind().ChangesCodes() {
 		return Effect{}
 	}
 
-	x := Effect{Days: around(f.Days()), Letters: true}
+	x := Effect{Days: around(f.Days()), Codes: true}
 	if isUpdate {
 		x.Days = Always()
 	}

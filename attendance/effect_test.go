@@ -17,7 +17,7 @@ func TestEffectNamesPeopleGroupsAndDays(t *testing.T) {
 	at := zone.At(day, 7*60)
 	near, nights := DayRange{day - 1, day + 2}, DayRange{day - 2, day + 3}
 	ani, class := []uint64{7}, []uint64{3}
-	everything := Effect{Everyone: true, Days: Always(), Letters: true}
+	everything := Effect{Everyone: true, Days: Always(), Codes: true}
 	tap := Tap{UserID: 7, At: at}
 	note := Fact{Content: Note{UserID: 7, Dates: Dates{day, day}}}
 	lesson := Fact{Content: Lesson{Slot: Slot{GroupID: 3, Day: day}, Missing: ani}}
@@ -34,20 +34,20 @@ func TestEffectNamesPeopleGroupsAndDays(t *testing.T) {
 		"a guardian":                 {FactCreated, Fact{Content: Guardian{UserID: 7}}, Effect{}},
 		"a card without a holder":    {TapRejected, Tap{At: at}, Effect{}},
 		"a rejected check-in":        {TapRejected, tap, Effect{Users: ani, Days: nights}},
-		"an arrival":                 {TapAccepted, tap, Effect{Users: ani, Days: nights, Letters: true}},
-		"a new note":                 {FactCreated, note, Effect{Users: ani, Days: near, Letters: true}},
-		"a note that may have moved": {FactUpdated, note, Effect{Users: ani, Days: Always(), Letters: true}},
+		"an arrival":                 {TapAccepted, tap, Effect{Users: ani, Days: nights, Codes: true}},
+		"a new note":                 {FactCreated, note, Effect{Users: ani, Days: near, Codes: true}},
+		"a note that may have moved": {FactUpdated, note, Effect{Users: ani, Days: Always(), Codes: true}},
 		"a new lesson":               {FactCreated, lesson, Effect{Users: ani, Groups: class, Days: near}},
 		"a changed lesson": {
 			FactUpdated, lesson, Effect{Users: ani, Groups: class, Everyone: true, Days: Always()},
 		},
 		"a closing": {
 			FactCreated, Fact{Content: Closing{GroupID: 3, Month: day.Month().Since}},
-			Effect{Groups: class, Days: day.Month(), Letters: true},
+			Effect{Groups: class, Days: day.Month(), Codes: true},
 		},
 		"a second roll call": {
 			FactUpdated, Fact{Content: RollCall{GroupID: 3, Day: day}},
-			Effect{Groups: class, Days: day.Only(), Letters: true},
+			Effect{Groups: class, Days: day.Only(), Codes: true},
 		},
 	} {
 		got := Event{Type: c.typ, At: at, Detail: c.detail}.Effect(zone)

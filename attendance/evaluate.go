@@ -11,8 +11,8 @@ import (
 // as Present or Late, in a [Mark]. A record is an accepted check-in, and a claim is an offline check-in whose time
 // comes from the user's phone. A seq is the sequence number of an event.
 
-// JudgeInput contains all the data needed to compute one person's attendance codes.
-type JudgeInput struct {
+// EvalInput contains all the data needed to compute one person's attendance codes.
+type EvalInput struct {
 	Zone    Zone
 	Groups  map[uint64]DaySet // days of membership, by group
 	Entered []Fact            // schedules, holidays, leave notes, corrections and the like; ascending by Fact.Order
@@ -23,15 +23,15 @@ type JudgeInput struct {
 
 	LastDays  []LastDay // days on which the person left all groups between two sessions
 	Classless DaySet    // days on which a pupil is only in clubs, and need not attend
-	IsStaff   bool      // the person is not a pupil, and so has no clubs; see [JudgeInput.IsClub]
+	IsStaff   bool      // the person is not a pupil, and so has no clubs; see [EvalInput.IsClub]
 
 	Departments []uint64          // the groups that are not classes
 	OtherKind   map[uint64]DaySet // days on which a department was a class, or a class a department
 	CountsFrom  Day               // first day on which attendance counts; 0 for all days
-	Closed      []ClosedMonth     // the closed months of Groups; see [JudgeInput.Edition]
+	Closed      []ClosedMonth     // the closed months of Groups; see [EvalInput.Edition]
 
-	known   *timetable // cache of Sessions; set only within JudgeDays
-	settles bool       // selects older leave rules; set only within [JudgeInput.Settle]
+	known   *timetable // cache of Sessions; set only within EvaluateDays
+	settles bool       // selects older leave rules; set only within [EvalInput.Settle]
 }
 
 // Sighting is an arrival or a departure, reduced to the fields that the attendance rules need.
@@ -43,25 +43,25 @@ type Sighting struct {
 
 	Remoteness Remoteness // the reason to suspect that it was made away from school; 0 for none
 	IsBare     bool       // it has no evidence of presence at school; see [Evidence.IsBare]
-	IsGuess    bool       // hadir has inferred Kind; set only on the days of [JudgeInput.GuessDays]
+	IsGuess    bool       // hadir has inferred Kind; set only on the days of [EvalInput.GuessDays]
 }
 
-// Judge computes a person's attendance codes for a day. The rules are described in docs/school/letters.md and
+// Evaluate computes a person's attendance codes for a day. The rules are described in docs/school/letters.md and
 // docs/integrate/rules.md.
 //
 // All data in f counts, including data dated after asOf. asOf only determines whether a deadline has passed: with
 // AbsentFrom at 08:00, a pupil without a check-in is NotYet as of 07:59, and Absent as of 08:00.
-func Judge(f JudgeInput, day Day, asOf Millis) Verdict {
+func Evaluate(f EvalInput, day Day, asOf Millis) DayResult {
 	if !f.IsMember(day) {
-		return Verdict{}
+		return DayResult{}
 	}
 	var near [maxNear]session // This stays on the stack, because one report may evaluate 100 000 days.
-	j := newJudge(&f, day, asOf, near[:0])
+	j := newEvaluator(&f, day, asOf, near[:0])
 	var records [usualSteps]Sighting
 	// seen contains the check-ins that count. doubted contains the claims, or offline check-ins, that await a review.
 	// Each of those is tried out, to flag the sessions whose code it would change.
 	seen, doubted := j.admitClaims(records[:0])
-	v := Verdict{Marks: j.marks(seen)}
+	v := DayResult{Marks: j.marks(seen)}
 	for i, m := range v.Marks {
 		v.Marks[i] = j.awaitReturn(i, m)
 	}
@@ -83,17 +83,17 @@ func Judge(f JudgeInput, day Day, asOf Millis) Verdict {
 
 // NeedsPerson reports whether a claim for a day needs a manual review: either it would change an attendance code, or
 // there is no schedule to evaluate it against. f must also cover the two adjacent days.
-func (f *JudgeInput) NeedsPerson(claim uint64, day Day) bool {
+func (f *EvalInput) NeedsPerson(claim uint64, day Day) bool {
 	if !f.IsMember(day) || f.Version(day) == nil {
 		return true
 	}
 	return slices.ContainsFunc([]Day{day, day - 1, day + 1}, func(d Day) bool {
-		return slices.Contains(Judge(*f, d, 0).Pending, claim)
+		return slices.Contains(Evaluate(*f, d, 0).Pending, claim)
 	})
 }
 
 // ArrivalAt returns the seq of the record or claim for an arrival at exactly t, or 0.
-func (f *JudgeInput) ArrivalAt(t Millis) (seq uint64) {
+func (f *EvalInput) ArrivalAt(t Millis) (seq uint64) {
 	if i := slices.IndexFunc(f.Records, func(x Sighting) bool { return x.Kind == In && x.At == t }); i >= 0 {
 		return f.Records[i].Seq
 	}
@@ -104,7 +104,7 @@ func (f *JudgeInput) ArrivalAt(t Millis) (seq uint64) {
 }
 
 // IsMember reports whether the person is a member of any group on a day.
-func (f *JudgeInput) IsMember(day Day) bool {
+func (f *EvalInput) IsMember(day Day) bool {
 	for _, days := range f.Groups {
 		if days.Overlaps(day.Only()) {
 			return true
@@ -114,7 +114,7 @@ func (f *JudgeInput) IsMember(day Day) bool {
 }
 
 // InAny reports whether the person is a member of one of the groups on a day.
-func (f *JudgeInput) InAny(day Day, groups ...uint64) bool {
+func (f *EvalInput) InAny(day Day, groups ...uint64) bool {
 	return slices.ContainsFunc(groups, func(g uint64) bool { return f.Groups[g].Overlaps(day.Only()) })
 }
 
@@ -123,7 +123,7 @@ func (f *JudgeInput) InAny(day Day, groups ...uint64) bool {
 //
 // The previous day is included if its departure was corrected. For example, a correction to 14:00 replaces a check-out
 // at 00:30, unless the person had returned at 18:30.
-func (f *JudgeInput) Reach(p DayRange) DayRange {
+func (f *EvalInput) Reach(p DayRange) DayRange {
 	usual := withNextDay(p)
 	for session := range uint8(MaxSessions) {
 		if f.Corrections(p.Since-1, session+1).out.Set {
@@ -150,16 +150,16 @@ const nightReach = 2
 // openAtMidnight reports whether the session accepts check-ins on the day before or after its own day.
 func (h Hours) openAtMidnight() bool { return h.Start+h.Opens < 0 || h.End+h.Closes >= DayMinutes }
 
-// judge computes one person's attendance codes for one day. Its minutes count from the midnight that begins that day,
-// so they are negative on the day before. In its methods, "session i" means near[i].
+// evaluator computes one person's attendance codes for one day. Its minutes count from the midnight that begins that
+// day, so they are negative on the day before. In its methods, "session i" means near[i].
 //
 // It also contains the sessions of the adjacent days, because a stay may cross midnight. With a morning and an
 // afternoon on each day, near has six sessions, first is 2, and today contains the hours of near[2] and near[3].
-type judge struct {
-	*JudgeInput
+type evaluator struct {
+	*EvalInput
 	day   Day
 	asOf  Millis
-	reach DayRange  // days whose check-ins matter; see JudgeInput.Reach
+	reach DayRange  // days whose check-ins matter; see EvalInput.Reach
 	today []Hours   // the sessions of day
 	near  []session // the sessions of day-1, day and day+1, in order
 	first int       // index in near of the first session of the day
@@ -183,9 +183,9 @@ func (s *session) closes() Minute { return s.ends() + s.Closes }
 // maxNear is the number of sessions in three days.
 const maxNear = 3 * MaxSessions
 
-// newJudge returns the judge for a day. near is an empty buffer for the sessions, and may be nil.
-func newJudge(f *JudgeInput, day Day, asOf Millis, near []session) judge {
-	j := judge{JudgeInput: f, day: day, asOf: asOf, reach: withNextDay(day.Only())}
+// newEvaluator returns the judge for a day. near is an empty buffer for the sessions, and may be nil.
+func newEvaluator(f *EvalInput, day Day, asOf Millis, near []session) evaluator {
+	j := evaluator{EvalInput: f, day: day, asOf: asOf, reach: withNextDay(day.Only())}
 	for d := day - 1; d <= day+1; d++ {
 		sessions := f.Sessions(d)
 		if d == day {
@@ -194,7 +194,7 @@ func newJudge(f *JudgeInput, day Day, asOf Millis, near []session) judge {
 		for i, h := range sessions {
 			fix := f.Corrections(d, uint8(i+1))
 			near = append(near, session{h, Minute(d-day) * DayMinutes, uint8(i + 1), fix})
-			// Extend j.reach for a night session or a corrected departure, as [JudgeInput.Reach] explains.
+			// Extend j.reach for a night session or a corrected departure, as [EvalInput.Reach] explains.
 			if h.openAtMidnight() {
 				j.reach = day.Only().Widen(nightReach)
 			} else if fix.out.Set {
@@ -206,21 +206,21 @@ func newJudge(f *JudgeInput, day Day, asOf Millis, near []session) judge {
 	return j
 }
 
-// newSessionJudge returns a judge for a session's day, and the session's index in it. The person must have that
+// newSessionEvaluator returns a judge for a session's day, and the session's index in it. The person must have that
 // session.
-func newSessionJudge(f *JudgeInput, s DatedSession) (j judge, i int) {
-	j = newJudge(f, s.Day, 0, nil)
+func newSessionEvaluator(f *EvalInput, s DatedSession) (j evaluator, i int) {
+	j = newEvaluator(f, s.Day, 0, nil)
 	return j, j.first + int(s.Number) - 1
 }
 
 // dated returns session i with its day.
-func (j *judge) dated(i int) DatedSession {
+func (j *evaluator) dated(i int) DatedSession {
 	s := &j.near[i]
 	return DatedSession{j.day + Day(s.midnight/DayMinutes), s.number, s.Hours}
 }
 
 // minute returns the wall-clock time of t, in minutes since the midnight that begins j.day.
-func (j *judge) minute(t Millis) Minute {
+func (j *evaluator) minute(t Millis) Minute {
 	const far = 10 // days; keeps the result from overflowing
 	day, minute := j.Zone.Day(t)
 	return Minute(min(max(day-j.day, -far), far))*DayMinutes + Minute(minute)

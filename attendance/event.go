@@ -48,8 +48,8 @@ const (
 	UserCreated     EventType = 10 // [UserChange]
 	UserUpdated     EventType = 11 // [UserChange]
 	UserDeactivated EventType = 12 // [UserChange]
-	PasswordSet     EventType = 13 // [SessionsChange]
-	SessionsEnded   EventType = 14 // [SessionsChange]
+	PasswordSet     EventType = 13 // [SignInsChange]
+	SignInsEnded    EventType = 14 // [SignInsChange]
 	GroupCreated    EventType = 15 // [GroupChange]
 	GroupUpdated    EventType = 16 // [GroupChange]
 	GroupDeleted    EventType = 17 // [GroupChange]
@@ -64,13 +64,13 @@ const (
 	MembershipSet   EventType = 26 // [MembershipChange]
 	Promoted        EventType = 27 // [Promotion]
 	PromotionUndone EventType = 28 // [Promotion]
-	SignedOut       EventType = 29 // [SessionEnd]
+	SignedOut       EventType = 29 // [SignInEnd]
 	UserErased      EventType = 30 // [UserChange]
 	FactCreated     EventType = 31 // [Fact]
 	FactUpdated     EventType = 32 // [Fact]
 	FactDeleted     EventType = 33 // [Fact]
 	LocationsErased EventType = 34 // [EventRange] whose coordinates have expired
-	RecordWithdrawn EventType = 35 // [Tap] a time correction ([Shift]), a copy or an undo withdrew the record Winner
+	RecordWithdrawn EventType = 35 // [Tap] a [TimeCorrection], a copy or an undo withdrew the record Winner
 	ActUndone       EventType = 36 // [UndoStep]
 )
 
@@ -97,7 +97,7 @@ var eventNames = map[EventType]string{
 	TapRejected: "attendance.rejected", ReviewAccepted: "review.accepted", ReviewDuplicate: "review.duplicate",
 	ReviewRejected: "review.rejected", ClaimAccepted: "claim.accepted", ClaimRejected: "claim.rejected",
 	UserCreated: "user.created", UserUpdated: "user.updated", UserDeactivated: "user.deactivated",
-	PasswordSet: "user.password_set", SessionsEnded: "user.sessions_ended", GroupCreated: "group.created",
+	PasswordSet: "user.password_set", SignInsEnded: "user.sessions_ended", GroupCreated: "group.created",
 	GroupUpdated: "group.updated", GroupDeleted: "group.deleted", ParamsSet: "params.set", ClockSet: "clock.set",
 	SecretRotated: "secret.rotated", TokenCreated: "token.created", TokenUpdated: "token.updated",
 	TokenRevoked: "token.revoked", AuditNoted: "audit.noted", CommandRefused: "command.refused",
@@ -178,16 +178,16 @@ func (t Tap) WasOffline() bool { return t.Offline || t.OwnTime && t.Claim-t.At >
 // UserChange is a user after the change.
 type UserChange struct{ User User }
 
-// SessionsChange records that all login sessions with a lower epoch have ended.
-type SessionsChange struct {
+// SignInsChange records that all login sessions with a lower epoch have ended.
+type SignInsChange struct {
 	UserID uint64 // 0 for all users
 	Epoch  uint64
 }
 
-// SessionEnd is the end of one login session.
-type SessionEnd struct {
+// SignInEnd is the end of one login session.
+type SignInEnd struct {
 	UserID uint64
-	ID     SessionID
+	ID     SignInID
 }
 
 // GroupChange is a group after the change, with the users that were added and removed.
@@ -314,7 +314,7 @@ func (e Event) Outcome(winner Record) Outcome {
 		}
 	case UserChange:
 		o.ID = d.User.ID
-	case SessionsChange:
+	case SignInsChange:
 		o.ID = d.UserID
 	case GroupChange:
 		o.ID = d.Group.ID
@@ -378,12 +378,12 @@ var emptyDetails = map[EventType]Detail{
 	TapAccepted: Tap{}, TapDuplicate: Tap{}, TapReview: Tap{}, TapRejected: Tap{}, ReviewAccepted: Tap{},
 	ReviewDuplicate: Tap{}, ReviewRejected: Tap{}, ClaimAccepted: Tap{}, ClaimRejected: Tap{},
 	UserCreated: UserChange{}, UserUpdated: UserChange{}, UserDeactivated: UserChange{}, UserErased: UserChange{},
-	PasswordSet: SessionsChange{}, SessionsEnded: SessionsChange{},
+	PasswordSet: SignInsChange{}, SignInsEnded: SignInsChange{},
 	GroupCreated: GroupChange{}, GroupUpdated: GroupChange{}, GroupDeleted: GroupChange{},
 	ParamsSet: ParamsChange{}, ClockSet: ClockChange{}, SecretRotated: SecretChange{},
 	TokenCreated: TokenChange{}, TokenUpdated: TokenChange{}, TokenRevoked: TokenChange{},
 	AuditNoted: AuditNote{}, CommandRefused: Refusal{},
-	MembershipSet: MembershipChange{}, Promoted: Promotion{}, PromotionUndone: Promotion{}, SignedOut: SessionEnd{},
+	MembershipSet: MembershipChange{}, Promoted: Promotion{}, PromotionUndone: Promotion{}, SignedOut: SignInEnd{},
 	FactCreated: Fact{}, FactUpdated: Fact{}, FactDeleted: Fact{}, LocationsErased: EventRange{},
 	RecordWithdrawn: Tap{}, ActUndone: UndoStep{},
 }
@@ -478,12 +478,12 @@ func (d UserChange) canon(c codec) Detail {
 	return d
 }
 
-func (d SessionsChange) canon(c codec) Detail {
+func (d SignInsChange) canon(c codec) Detail {
 	c.fields(&d.UserID, &d.Epoch)
 	return d
 }
 
-func (d SessionEnd) canon(c codec) Detail {
+func (d SignInEnd) canon(c codec) Detail {
 	c.fields(&d.UserID, (*uint64)(&d.ID))
 	return d
 }

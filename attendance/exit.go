@@ -28,7 +28,7 @@ type exit struct {
 }
 
 // ExitDays returns the days on which a check-in may concern one of the person's exits.
-func (f *JudgeInput) ExitDays() (days DaySet) {
+func (f *EvalInput) ExitDays() (days DaySet) {
 	for _, fact := range f.Entered {
 		if n, ok := fact.Content.(Note); ok && n.isExit() {
 			days = days.With(DayRange{n.First, n.First + 2}) // A night session reaches into the next day.
@@ -37,9 +37,9 @@ func (f *JudgeInput) ExitDays() (days DaySet) {
 	return days
 }
 
-// GuessDays returns the days on which it matters whether a check-in is a guess: those of [JudgeInput.ExitDays], and the
+// GuessDays returns the days on which it matters whether a check-in is a guess: those of [EvalInput.ExitDays], and the
 // first day of each closure.
-func (f *JudgeInput) GuessDays() DaySet {
+func (f *EvalInput) GuessDays() DaySet {
 	days := f.ExitDays()
 	for _, fact := range f.Entered {
 		if first, ok := closureStart(fact); ok {
@@ -58,7 +58,7 @@ func closureStart(fact Fact) (first Day, ok bool) {
 func (n Note) isExit() bool { return n.excuses() && n.Reason.IsDeparture() }
 
 // lastExit returns the latest exit that has begun by t, on the day of t or in the night before it.
-func (f *JudgeInput) lastExit(t Millis) (last exit, ok bool) {
+func (f *EvalInput) lastExit(t Millis) (last exit, ok bool) {
 	today, _ := f.Zone.Day(t)
 	for _, fact := range f.Entered {
 		n, isNote := fact.Content.(Note)
@@ -78,7 +78,7 @@ func (f *JudgeInput) lastExit(t Millis) (last exit, ok bool) {
 }
 
 // exitOn returns the exit that n begins on a day, without its rank. It reports whether there is one.
-func (f *JudgeInput) exitOn(day Day, n Note) (e exit, ok bool) {
+func (f *EvalInput) exitOn(day Day, n Note) (e exit, ok bool) {
 	sessions := f.Sessions(day)
 	for i, h := range sessions {
 		part, covers := f.NoteOn(n, day, uint8(i+1))
@@ -102,7 +102,7 @@ func (f *JudgeInput) exitOn(day Day, n Note) (e exit, ok bool) {
 
 // reopened returns f without the special days that cancel school from a day on, or f itself if there are none. If a
 // flood closes the school at 09:00, the morning's roll calls and exits still show where people are.
-func (f *JudgeInput) reopened(day Day) *JudgeInput {
+func (f *EvalInput) reopened(day Day) *EvalInput {
 	cancels := func(fact Fact) bool {
 		first, ok := closureStart(fact)
 		return ok && first == day
@@ -129,7 +129,7 @@ func (e exit) isReturn(x Sighting) bool {
 	return x.Kind == In && e.precedes(x) && !(x.IsGuess && e.isWayOut(x.At))
 }
 
-// IsLeaving reports whether a card scan at t is a departure, even if [JudgeInput.Direction] expects arrivals then.
+// IsLeaving reports whether a card scan at t is a departure, even if [EvalInput.Direction] expects arrivals then.
 // That applies to a person who has come to school:
 //
 //   - in the first half of an exit pass, so until 09:29 with a pass from 09:00 to 10:00
@@ -138,7 +138,7 @@ func (e exit) isReturn(x Sighting) bool {
 //
 // The first two rules end once the person is recorded as back. The first scan of a day is never affected, because an
 // arrival mistaken for a departure would cause an absence.
-func (f *JudgeInput) IsLeaving(t, closedAt Millis) bool {
+func (f *EvalInput) IsLeaving(t, closedAt Millis) bool {
 	if closedAt != 0 && closedAt <= t {
 		// A person who arrives at the closed school may scan twice.
 		day, _ := f.Zone.Day(t)
@@ -155,7 +155,7 @@ func (f *JudgeInput) IsLeaving(t, closedAt Millis) bool {
 
 // hasCome reports whether the person has an arrival or a teacher's present mark on a day that satisfies counts, or a
 // correction that states an arrival.
-func (f *JudgeInput) hasCome(day Day, counts func(Sighting) bool) bool {
+func (f *EvalInput) hasCome(day Day, counts func(Sighting) bool) bool {
 	start := f.Zone.Start(day)
 	if slices.ContainsFunc(f.Records, func(x Sighting) bool { return x.Kind == In && x.At >= start && counts(x) }) {
 		return true
@@ -173,14 +173,14 @@ func (f *JudgeInput) hasCome(day Day, counts func(Sighting) bool) bool {
 
 // Returns reports whether a duplicate records a return from an exit, which its record does not. For example, a pupil
 // arrives at 08:58 and gets a pass at 09:00, and staff record her as back at 09:02.
-func (f *JudgeInput) Returns(duplicate, record Sighting) bool {
+func (f *EvalInput) Returns(duplicate, record Sighting) bool {
 	e, ok := f.lastExit(duplicate.At)
 	return ok && e.isReturn(duplicate) && !e.isReturn(record)
 }
 
 // guessAgain sets the direction of each guess on the way out from all that is known now. The pass, the morning's
 // arrival or the return may have been stored after the scan.
-func (f *JudgeInput) guessAgain(seen []Sighting) {
+func (f *EvalInput) guessAgain(seen []Sighting) {
 	for i, x := range seen {
 		if !x.IsGuess {
 			continue

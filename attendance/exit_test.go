@@ -10,13 +10,13 @@ import (
 //
 //	scan 09:05    a card scan, whose direction is inferred from the events before it
 //	close 09:00   staff cancel school for the day, or for three days with "close 09:00 long"
-func exitStory(t *testing.T, sessions []Hours, events string) JudgeInput {
+func exitStory(t *testing.T, sessions []Hours, events string) EvalInput {
 	t.Helper()
 	var plain []string
 	var guesses []uint64
 	var closedAt Millis
 	closure := Dates{storyDay, storyDay}
-	build := func() JudgeInput {
+	build := func() EvalInput {
 		f := story(t, sessions, strings.Join(plain, ", "))
 		for i, x := range f.Records {
 			f.Records[i].IsGuess = slices.Contains(guesses, x.Seq)

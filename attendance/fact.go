@@ -19,7 +19,7 @@ type Fact struct {
 	Content
 }
 
-// Order returns the fact's position in [JudgeInput.Entered], where later facts take precedence. That is its Seq, but an
+// Order returns the fact's position in [EvalInput.Entered], where later facts take precedence. That is its Seq, but an
 // edited special day keeps its earlier position. Renaming or extending Ramadan therefore leaves an exam day within it
 // as it is.
 func (f Fact) Order() uint64 {
@@ -55,7 +55,7 @@ type GroupContent interface {
 	Group() uint64
 }
 
-// ruling is content that can be a decision about its subject, such as approved leave. See [IsRuling] and [SetsLetters].
+// ruling is content that can be a decision about its subject, such as approved leave. See [IsRuling] and [SetsCodes].
 type ruling interface {
 	isRuling() bool
 	setsCodes() bool
@@ -211,9 +211,9 @@ func (k FactKind) String() string {
 // Empty returns the zero value of the kind's type, or nil for an unknown kind.
 func (k FactKind) Empty() Content { return k.describe().empty }
 
-// ChangesLetters reports whether facts of this kind directly affect attendance codes. It is false for roll calls and
+// ChangesCodes reports whether facts of this kind directly affect attendance codes. It is false for roll calls and
 // lessons: each of their marks, such as "absent", is stored as an [Observation], and acts through that.
-func (k FactKind) ChangesLetters() bool { return !k.describe().changesNoCodes }
+func (k FactKind) ChangesCodes() bool { return !k.describe().changesNoCodes }
 
 // IsPersonal reports whether a fact of this kind belongs to its subject. If so, an update keeps the subject, the
 // subject may see the fact's events, and the fact affects only the subject's attendance codes.
@@ -239,9 +239,9 @@ func IsRuling(c Content) bool {
 	return ok && r.isRuling()
 }
 
-// SetsLetters reports whether c is a ruling (see [IsRuling]) that sets attendance codes: a correction or approved
+// SetsCodes reports whether c is a ruling (see [IsRuling]) that sets attendance codes: a correction or approved
 // leave.
-func SetsLetters(c Content) bool {
+func SetsCodes(c Content) bool {
 	r, ok := c.(ruling)
 	return ok && r.setsCodes()
 }

@@ -100,10 +100,10 @@ func TestEntryRefusesCommandsAboveItsLevel(t *testing.T) {
 // changes only when MinLevel rises.
 var fieldsAtMinLevel = map[string]int{
 	"CheckIn": 25, "PutUser": 11, "DeactivateUser": 1, "SetPassword": 2, "PutGroup": 7, "DeleteGroup": 1,
-	"SetParams": 13, "SetClock": 1, "SetLevel": 1, "RotateSecret": 3, "BumpSessionEpoch": 1, "ExportMark": 3,
+	"SetParams": 13, "SetClock": 1, "SetLevel": 1, "RotateSecret": 3, "BumpSignInEpoch": 1, "PutWatermark": 3,
 	"Resolve": 4, "Prune": 2, "Verify": 2, "PutToken": 7, "RevokeToken": 1, "Audit": 3, "Join": 6, "Promote": 5,
-	"UndoPromotion": 1, "BeginDay": 0, "ListSession": 7, "EndSession": 7, "EraseUser": 1, "PutFact": 3,
-	"DeleteFact": 4, "Upload": 7, "DecideLines": 6, "PutItem": 4, "PutBatch": 24, "PutShift": 6, "PutRoll": 32,
+	"UndoPromotion": 1, "BeginDay": 0, "ListSignIn": 7, "EndSignIn": 7, "EraseUser": 1, "PutFact": 3,
+	"DeleteFact": 4, "Upload": 7, "DecideLines": 6, "PutItem": 4, "PutBatch": 24, "PutTimeCorrection": 6, "PutRoll": 32,
 	"ReplaceSecrets": 4, "PutClockRun": 5, "PutPhotoPart": 5, "PutPhoto": 3, "Schedule": 11, "Assignment": 6,
 	"SpecialDay": 16, "Note": 18, "Correction": 14, "Duty": 9, "RollCall": 11, "Closing": 14, "Place": 4,
 	"Guardian": 7, "Notice": 19, "Link": 8, "Lesson": 35, "Observation": 12, "EarlierTotals": 6,
@@ -140,7 +140,7 @@ func TestChangedCommandsDeclareWhatIsNew(t *testing.T) {
 	}
 	for op := OpCheckIn; op <= lastOp; op++ {
 		body := rapid.Custom(func(t *rapid.T) Command { return validCommand(t, op) }).Example(1).Body
-		check(body, body, op == OpCheckIn || op == OpUpload || op == OpListSession || op == OpPutRoll)
+		check(body, body, op == OpCheckIn || op == OpUpload || op == OpListSignIn || op == OpPutRoll)
 	}
 	for _, kind := range FactKinds() {
 		check(kind.Empty(), PutFact{Content: kind.Empty()}, kind == LessonFact)

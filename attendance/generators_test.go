@@ -90,7 +90,7 @@ func anyLocation(t *rapid.T) Location {
 func anyUser(t *rapid.T) User {
 	u := User{
 		ID: anyUint(t), Name: anyText(t), Email: anyText(t), Role: Role(rapid.Uint8().Draw(t, "role")), Active: anyBool(t),
-		SessionEpoch: anyUint(t), CreatedAt: anyMillis(t), UpdatedAt: anyMillis(t),
+		SignInEpoch: anyUint(t), CreatedAt: anyMillis(t), UpdatedAt: anyMillis(t),
 	}
 	if anyBool(t) {
 		u.Sex = Sex(rapid.Uint8().Draw(t, "sex"))
@@ -179,8 +179,8 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 		return anyTap(t)
 	case UserCreated, UserUpdated, UserDeactivated:
 		return UserChange{User: anyUser(t)}
-	case PasswordSet, SessionsEnded:
-		return SessionsChange{UserID: anyUint(t), Epoch: anyUint(t)}
+	case PasswordSet, SignInsEnded:
+		return SignInsChange{UserID: anyUint(t), Epoch: anyUint(t)}
 	case GroupCreated, GroupUpdated, GroupDeleted:
 		return GroupChange{
 			Group: anyGroup(t), AddedMembers: anyIDs(t), RemovedMembers: anyIDs(t), AddedTeachers: anyIDs(t), RemovedTeachers: anyIDs(t),
@@ -197,7 +197,7 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 	case LocationsErased:
 		return EventRange{anyUint(t), anyUint(t)}
 	case SignedOut:
-		return SessionEnd{UserID: anyUint(t), ID: SessionID(anyUint(t))}
+		return SignInEnd{UserID: anyUint(t), ID: SignInID(anyUint(t))}
 	case MembershipSet:
 		return MembershipChange{
 			GroupID: anyUint(t), Users: anyIDs(t), AsTeachers: anyBool(t), DayRange: DayRange{anyDay(t), anyDay(t)},
@@ -323,7 +323,7 @@ func validParams(t *rapid.T) Params {
 func validDay(t *rapid.T) Day { return Day(rapid.Int32Range(1, int32(Forever)-1).Draw(t, "day")) }
 
 func validSession(t *rapid.T) SignIn {
-	return SignIn{validID(t), SessionID(anyUint(t)), anyUint(t), anyUint(t), validMillis(t), validMillis(t), "Chrome"}
+	return SignIn{validID(t), SignInID(anyUint(t)), anyUint(t), anyUint(t), validMillis(t), validMillis(t), "Chrome"}
 }
 
 // validContents returns at least one content of each kind, with text in all personal fields.
@@ -361,15 +361,15 @@ func validContents(t *rapid.T) []Content {
 		RollCall{GroupID: validID(t), Day: day, Session: 2, Missing: validIDs(t)},
 		Closing{
 			GroupID: validID(t), Month: february, Revision: 1, Name: validName(t), Reason: validName(t),
-			Lines: []Line{{UserID: validID(t), Days: slices.Repeat([]Letters{{Late, Absent}}, 28)}},
+			Lines: []Line{{UserID: validID(t), Days: slices.Repeat([]DayCodes{{Late, Absent}}, 28)}},
 		},
 		Closing{
 			GroupID: validID(t), Month: february, Revision: 1, Name: validName(t), Edition: firstEdition,
-			HasMinutes: true, Lines: []Line{{validID(t), make([]Letters, 28), WorkMinutes{9_000, 12, 3}}},
+			HasMinutes: true, Lines: []Line{{validID(t), make([]DayCodes, 28), WorkMinutes{9_000, 12, 3}}},
 		},
 		Closing{
 			GroupID: validID(t), Month: february, Revision: 1, Name: validName(t), Edition: Edition,
-			FirstCounted: february + 25, Lines: []Line{{UserID: validID(t), Days: make([]Letters, 28)}},
+			FirstCounted: february + 25, Lines: []Line{{UserID: validID(t), Days: make([]DayCodes, 28)}},
 		},
 		Place{validName(t), []Point{{-MaxLatE7, MaxLonE7}}, MaxRadiusM},
 		Place{validName(t), []Point{{1, 2}, {3, 9}, {9, 4}}, 0},
@@ -513,15 +513,17 @@ func validBody(t *rapid.T, op Op) Body {
 			b.Shift = Millis(rapid.Int64Range(-1e12, 1e12).Draw(t, "shift"))
 		}
 		return b
-	case OpPutShift:
+	case OpPutTimeCorrection:
 		first, from := validID(t), Millis(rapid.Int64Range(1e12, 2e12).Draw(t, "from"))
 		by, state := rapid.Int64Range(-1e11, 1e11).Draw(t, "by"), rapid.IntRange(1, 3).Draw(t, "state")
-		return PutShift{Shift{first, first, Span{from, from + 1}, Millis(by), ShiftState(state)}}
+		return PutTimeCorrection{
+			TimeCorrection{first, first, Span{from, from + 1}, Millis(by), TimeCorrectionState(state)},
+		}
 	case OpPutRoll:
 		call := RollCall{GroupID: validID(t), Day: validDay(t), Session: 1, Missing: validIDs(t)}
 		call.Afterwards, call.ByName = anyBool(t), anyBool(t)
-		letters := []RollLetter{{validID(t), Late, anyBool(t), Sick}}
-		roll := PutRoll{[32]byte{1}, anyUint(t), call, letters, validIDs(t), "roll call", ObservationChanges{}}
+		codes := []RollCode{{validID(t), Late, anyBool(t), Sick}}
+		roll := PutRoll{[32]byte{1}, anyUint(t), call, codes, validIDs(t), "roll call", ObservationChanges{}}
 		if anyBool(t) {
 			roll.Call.IsObserved, roll.Observations = true, validObservations(t)
 			roll.Call.Present = validIDs(t)
@@ -561,10 +563,10 @@ func validBody(t *rapid.T, op Op) Body {
 		return Undo{Seq: validID(t), Reason: validName(t)}
 	case OpRemoveUser:
 		return RemoveUser{UserID: validID(t)}
-	case OpListSession:
-		return ListSession(validSession(t))
-	case OpEndSession:
-		return EndSession(validSession(t))
+	case OpListSignIn:
+		return ListSignIn(validSession(t))
+	case OpEndSignIn:
+		return EndSignIn(validSession(t))
 	case OpBeginDay:
 		return BeginDay{}
 	case OpSetParams:
@@ -578,10 +580,10 @@ func validBody(t *rapid.T, op Op) Body {
 			Name: rapid.StringMatching(`[a-z._]{1,64}`).Draw(t, "name"), Value: rapid.SliceOfN(rapid.Byte(), 16, MaxSecretValue).Draw(t, "value"),
 			DropPrevious: anyBool(t),
 		}
-	case OpBumpSessionEpoch:
-		return BumpSessionEpoch{UserID: anyUint(t)}
-	case OpExportMark:
-		return ExportMark{Target: printableText(t, 1, MaxTarget), Seq: anyUint(t), Retired: anyBool(t)}
+	case OpBumpSignInEpoch:
+		return BumpSignInEpoch{UserID: anyUint(t)}
+	case OpPutWatermark:
+		return PutWatermark{Target: printableText(t, 1, MaxTarget), Seq: anyUint(t), Retired: anyBool(t)}
 	case OpResolve:
 		b := Resolve{Seq: validID(t), Accept: anyBool(t), Note: validName(t)}
 		if b.Accept {
@@ -627,7 +629,7 @@ func validCommand(t *rapid.T, op Op) Command {
 	}
 	if c.Principal.Kind == UserPrincipal && c.APIToken == 0 && op != OpCheckIn && anyBool(t) {
 		role := Role(rapid.IntRange(int(Student), int(Admin)).Draw(t, "role"))
-		c.Sender = Sender{role, SessionID(anyUint(t)), anyUint(t), anyUint(t), anyUint(t)}
+		c.Sender = Sender{role, SignInID(anyUint(t)), anyUint(t), anyUint(t), anyUint(t)}
 	}
 	if b, ok := c.Body.(CheckIn); ok && c.Principal.Kind == UserPrincipal && anyBool(t) {
 		b.UserID, b.GateCode, b.Phone = c.Principal.ID, anyBool(t), PhoneID(anyUint(t))

@@ -9,25 +9,25 @@ import (
 // sessions of each weekday. A [SpecialDay], such as a holiday, may replace those sessions.
 //
 // A session is a block of school hours with one arrival, such as a morning. The site is the school as a whole. A
-// department is any group that is not a class, such as the staff or a club. A [JudgeInput] holds all the data from
+// department is any group that is not a class, such as the staff or a club. A [EvalInput] holds all the data from
 // which one person's attendance is computed. Its field Entered lists the schedules, assignments and special days.
 
 // sameShift is the largest difference between a person's usual start and the site's usual start at which school-wide
-// special hours still apply to the person; see [JudgeInput.KeepsOwnHours].
+// special hours still apply to the person; see [EvalInput.KeepsOwnHours].
 const sameShift Minute = 3 * 60
 
 // Version returns the version of the schedule that applies to the person on a day, or nil.
-func (f *JudgeInput) Version(day Day) *Version { return f.Schedule(f.Assigned(day)).On(day) }
+func (f *EvalInput) Version(day Day) *Version { return f.Schedule(f.Assigned(day)).On(day) }
 
 // Assigned returns the id of the schedule that applies to the person on a day, or 0.
-func (f *JudgeInput) Assigned(day Day) uint64 { return f.Assignment(day).ScheduleID }
+func (f *EvalInput) Assigned(day Day) uint64 { return f.Assignment(day).ScheduleID }
 
 // Assignment returns the assignment that applies to the person on a day; zero for none.
-func (f *JudgeInput) Assignment(day Day) Assignment { return f.assignmentUpTo(ToPerson, day) }
+func (f *EvalInput) Assignment(day Day) Assignment { return f.assignmentUpTo(ToPerson, day) }
 
 // assignmentUpTo returns the assignment that applies on a day, ignoring those whose target is above limit. The highest
 // rank wins, then the latest Since, and then the assignment that was entered last.
-func (f *JudgeInput) assignmentUpTo(limit Target, day Day) (best Assignment) {
+func (f *EvalInput) assignmentUpTo(limit Target, day Day) (best Assignment) {
 	for _, fact := range f.Entered {
 		a, ok := fact.Content.(Assignment)
 		// Skip an assignment for other days, for a target above the limit, or for a group that the person does not
@@ -46,7 +46,7 @@ func (f *JudgeInput) assignmentUpTo(limit Target, day Day) (best Assignment) {
 // follows reports whether an assignment or a special day for the given groups applies to the person on a day. The
 // person must be in one of the groups. With KeepClass, a department does not count for a person who is in a class,
 // so a pupil in a club keeps the hours of the class.
-func (f *JudgeInput) follows(day Day, week ClassWeek, groups ...uint64) bool {
+func (f *EvalInput) follows(day Day, week ClassWeek, groups ...uint64) bool {
 	for _, g := range groups {
 		if f.InAny(day, g) && (week != KeepClass || !f.isDepartment(day, g) || !f.hasClass(day)) {
 			return true
@@ -56,12 +56,12 @@ func (f *JudgeInput) follows(day Day, week ClassWeek, groups ...uint64) bool {
 }
 
 // isDepartment reports whether the group was a department on that day. Its kind may have changed since.
-func (f *JudgeInput) isDepartment(day Day, group uint64) bool {
+func (f *EvalInput) isDepartment(day Day, group uint64) bool {
 	// Departments has the current kind, and OtherKind the days on which the group was of the opposite kind.
 	return slices.Contains(f.Departments, group) != f.OtherKind[group].Overlaps(day.Only())
 }
 
-func (f *JudgeInput) hasClass(day Day) bool {
+func (f *EvalInput) hasClass(day Day) bool {
 	for g, days := range f.Groups {
 		if days.Overlaps(day.Only()) && !f.isDepartment(day, g) {
 			return true
@@ -72,7 +72,7 @@ func (f *JudgeInput) hasClass(day Day) bool {
 
 // DaysAsClass returns the subset of days on which the group is a class. f.OtherKind lists the days on which a current
 // department was a class, or a current class a department.
-func (f *JudgeInput) DaysAsClass(group uint64, days DaySet) (asClass DaySet) {
+func (f *EvalInput) DaysAsClass(group uint64, days DaySet) (asClass DaySet) {
 	if slices.Contains(f.Departments, group) {
 		for _, p := range f.OtherKind[group] {
 			asClass = append(asClass, days.Within(p)...)
@@ -86,7 +86,7 @@ func (f *JudgeInput) DaysAsClass(group uint64, days DaySet) (asClass DaySet) {
 }
 
 // DaysWithoutClass returns the days in p on which the person belongs to a department but to no class.
-func (f *JudgeInput) DaysWithoutClass(p DayRange) (days DaySet) {
+func (f *EvalInput) DaysWithoutClass(p DayRange) (days DaySet) {
 	for group, member := range f.Groups {
 		if slices.Contains(f.Departments, group) || f.OtherKind[group] != nil {
 			days = merge(append(days, member.Within(p)...))
@@ -101,7 +101,7 @@ func (f *JudgeInput) DaysWithoutClass(p DayRange) (days DaySet) {
 }
 
 // Schedule returns the schedule with an id; zero for none.
-func (f *JudgeInput) Schedule(id uint64) Schedule {
+func (f *EvalInput) Schedule(id uint64) Schedule {
 	for _, fact := range f.Entered {
 		if s, ok := fact.Content.(Schedule); ok && fact.ID == id {
 			return s
@@ -111,11 +111,11 @@ func (f *JudgeInput) Schedule(id uint64) Schedule {
 }
 
 // Counts reports whether attendance counts on a day.
-func (f *JudgeInput) Counts(day Day) bool { return f.CountsFrom == 0 || day >= f.CountsFrom }
+func (f *EvalInput) Counts(day Day) bool { return f.CountsFrom == 0 || day >= f.CountsFrom }
 
 // Sessions returns the sessions for which the person gets attendance codes, such as present or absent, on a day. This
-// is the [JudgeInput.Timetable], or nil before CountsFrom, the day on which the school began to count attendance.
-func (f *JudgeInput) Sessions(day Day) []Hours {
+// is the [EvalInput.Timetable], or nil before CountsFrom, the day on which the school began to count attendance.
+func (f *EvalInput) Sessions(day Day) []Hours {
 	if sessions, ok := f.known.on(day); ok {
 		return sessions
 	}
@@ -127,7 +127,7 @@ func (f *JudgeInput) Sessions(day Day) []Hours {
 
 // Timetable returns the person's planned sessions on a day. If the person left all groups during that day, it omits the
 // remaining sessions.
-func (f *JudgeInput) Timetable(day Day) []Hours {
+func (f *EvalInput) Timetable(day Day) []Hours {
 	sessions, _ := f.Planned(day)
 	return f.beforeLeaving(day, sessions)
 }
@@ -135,18 +135,18 @@ func (f *JudgeInput) Timetable(day Day) []Hours {
 // Planned returns the scheduled sessions of a day, and reports whether they come from a special day. Special days
 // override the weekly schedule. School-wide special days are applied first and those for groups second, each in the
 // order in which they were entered.
-func (f *JudgeInput) Planned(day Day) (sessions []Hours, isSpecial bool) {
+func (f *EvalInput) Planned(day Day) (sessions []Hours, isSpecial bool) {
 	return f.plannedBy(f.Version(day), day)
 }
 
 // plannedBy is Planned for a caller that already knows the version of the day.
-func (f *JudgeInput) plannedBy(v *Version, day Day) (sessions []Hours, isSpecial bool) {
+func (f *EvalInput) plannedBy(v *Version, day Day) (sessions []Hours, isSpecial bool) {
 	sessions, source := f.plan(v, day)
 	return sessions, source != nil
 }
 
-// SpecialDayOn returns the special day from which [JudgeInput.Planned] takes the sessions of a day, if there is one.
-func (f *JudgeInput) SpecialDayOn(day Day) (_ Fact, ok bool) {
+// SpecialDayOn returns the special day from which [EvalInput.Planned] takes the sessions of a day, if there is one.
+func (f *EvalInput) SpecialDayOn(day Day) (_ Fact, ok bool) {
 	if _, source := f.plan(f.Version(day), day); source != nil {
 		return *source, true
 	}
@@ -155,7 +155,7 @@ func (f *JudgeInput) SpecialDayOn(day Day) (_ Fact, ok bool) {
 
 // plan returns the sessions of a day, and the special day that sets them. source is nil if they come from v, the weekly
 // schedule.
-func (f *JudgeInput) plan(v *Version, day Day) (sessions []Hours, source *Fact) {
+func (f *EvalInput) plan(v *Version, day Day) (sessions []Hours, source *Fact) {
 	if v != nil {
 		sessions = v.Week[day.Weekday()]
 	}
@@ -187,7 +187,7 @@ func isSpecialDay(f Fact) bool {
 // the person usually starts more than three hours before or after the site: a night guard who starts at 22:00 keeps
 // those hours when school starts at 08:00 instead of 07:00. If the site has no weekly schedule, the start of s is used
 // for the comparison.
-func (f *JudgeInput) KeepsOwnHours(s SpecialDay, day Day) bool {
+func (f *EvalInput) KeepsOwnHours(s SpecialDay, day Day) bool {
 	if len(s.Sessions) == 0 || len(s.Groups) > 0 {
 		return false
 	}

@@ -25,11 +25,11 @@ func weekOfShifts(hours ...Minute) Week {
 }
 
 // plan builds the facts of a member of aClass and aClub.
-type plan struct{ JudgeInput }
+type plan struct{ EvalInput }
 
 func newPlan() *plan {
 	always := DaySet{Always()}
-	return &plan{JudgeInput{Groups: map[uint64]DaySet{aClass: always, aClub: always}, Departments: []uint64{aClub}}}
+	return &plan{EvalInput{Groups: map[uint64]DaySet{aClass: always, aClub: always}, Departments: []uint64{aClub}}}
 }
 
 func (p *plan) enter(c Content) *plan {
@@ -114,12 +114,12 @@ func TestNobodyIsAbsentBeforeAttendanceCounts(t *testing.T) {
 	p := newPlan().site(weekOfShifts(7, 13))
 	p.Zone = DefaultParams().Zone
 	p.Records = []Sighting{{Kind: In, At: p.Zone.At(aMonday, 9*60)}}
-	for from, want := range map[Day]Letters{
+	for from, want := range map[Day]DayCodes{
 		0: {Late, Absent}, aMonday: {Late, Absent}, aMonday + 1: {NoSchool}, Undecided: {NoSchool},
 	} {
 		p.CountsFrom = from
-		v := Judge(p.JudgeInput, aMonday, p.Zone.Start(aSaturday))
-		if v.Letters() != want || v.Marks[0].ArrivedAt != p.Records[0].At || len(p.Timetable(aMonday)) != 2 {
+		v := Evaluate(p.EvalInput, aMonday, p.Zone.Start(aSaturday))
+		if v.Codes() != want || v.Marks[0].ArrivedAt != p.Records[0].At || len(p.Timetable(aMonday)) != 2 {
 			t.Errorf("counting from %s: %+v, want %v with the arrival", FormatCountsFrom(from), v.Marks, want)
 		}
 	}

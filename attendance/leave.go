@@ -54,7 +54,7 @@ func (n *Note) isOnNextMorning(sessions []Hours) bool {
 
 // NoteOn returns the part of n that applies to a session of a day, and reports whether any part does. Its times are
 // counted from the start of that day. If the day has no such session, only a part without hours applies.
-func (f *JudgeInput) NoteOn(n Note, day Day, number uint8) (Note, bool) {
+func (f *EvalInput) NoteOn(n Note, day Day, number uint8) (Note, bool) {
 	// The day before n.First may have a night session that reaches into the note. Returning early for all other days
 	// saves finding the sessions.
 	if day < n.First-1 || day > n.Last {
@@ -80,7 +80,7 @@ func (f *JudgeInput) NoteOn(n Note, day Day, number uint8) (Note, bool) {
 
 // Spans reports whether n covers the time at in a session, regardless of the note's state. The note's end time is
 // inclusive.
-func (f *JudgeInput) Spans(n Note, day Day, session uint8, at Millis) bool {
+func (f *EvalInput) Spans(n Note, day Day, session uint8, at Millis) bool {
 	n, ok := f.NoteOn(n, day, session)
 	if !ok || session == 0 || int(session) > len(f.Sessions(day)) {
 		return false
@@ -123,7 +123,7 @@ type excusal struct {
 
 // excusals returns the approved leave notes that apply to a session, sorted by precedence. If several notes cover a
 // minute, the first of them determines its code.
-func (f *JudgeInput) excusals(day Day, number uint8) (all []excusal) {
+func (f *EvalInput) excusals(day Day, number uint8) (all []excusal) {
 	for i := len(f.Entered) - 1; i >= 0; i-- {
 		n, ok := f.Entered[i].Content.(Note)
 		if !ok || !n.excuses() {
@@ -166,7 +166,7 @@ func byPrecedence(a, b excusal) int {
 }
 
 // Leave returns the leave of the person in a session.
-func (f *JudgeInput) Leave(s DatedSession) Leave {
+func (f *EvalInput) Leave(s DatedSession) Leave {
 	l := Leave{session: s.Hours, begins: openEnd}
 	all := f.excusals(s.Day, s.Number)
 	if len(all) == 0 {
@@ -181,7 +181,7 @@ func (f *JudgeInput) Leave(s DatedSession) Leave {
 	switch {
 	// If the leave does not fill the session, a person who stays away is absent, so Excuse remains zero. With
 	// f.settles, an older rule applies: the strongest note supplies the code, and leave excuses only its own hours; see
-	// [JudgeInput.Settle].
+	// [EvalInput.Settle].
 	case !l.fillsSession():
 	case f.settles:
 		l.Excuse = all[0].Note
@@ -315,7 +315,7 @@ func (l *Leave) departure() (at Minute, ok bool) {
 // isSentHome reports whether a note that sent the person home determines the attendance code. A check-in on the way out
 // changes nothing, but an arrival for a session that starts later does. The note also ends an earlier correction to
 // present or late.
-func (j *judge) isSentHome(l *Leave, fix *Corrections, arrived Millis) bool {
+func (j *evaluator) isSentHome(l *Leave, fix *Corrections, arrived Millis) bool {
 	switch home := l.home; {
 	case home.code == 0:
 		return false
@@ -337,7 +337,7 @@ type Illness struct {
 
 // SentHomeIll returns when the person was sent home ill on a day. marks must be the person's results for that day. The
 // note is ignored unless the code is still Sick, so a correction to Present cancels it.
-func (f *JudgeInput) SentHomeIll(day Day, marks []Mark) Illness {
+func (f *EvalInput) SentHomeIll(day Day, marks []Mark) Illness {
 	for _, fact := range slices.Backward(f.Entered) {
 		n, ok := fact.Content.(Note)
 		if !ok || n.Reason != SentHome || n.Code != Sick || n.State != Approved || n.First != day {

@@ -29,9 +29,9 @@ func storyLeave(t *testing.T, session uint8, words []string) Note {
 }
 
 // toldAt returns the marks of the story's day at a time, such as "late +25 on_leave" or "not_yet until 11:00".
-func toldAt(f JudgeInput, now Millis) string {
+func toldAt(f EvalInput, now Millis) string {
 	var all []string
-	v := Judge(f, storyDay, now)
+	v := Evaluate(f, storyDay, now)
 	for _, m := range v.Marks {
 		words := []string{m.Code.String()}
 		if m.Late != 0 {
@@ -174,7 +174,7 @@ func TestNotesWithMostMinutesDetermineTheCode(t *testing.T) {
 		"leave 0 - sick yields, " + trip:                                Sick,
 		"note 0, leave 0 10:00- sent_home excused yields":               Sick,
 	} {
-		if got := Judge(story(t, oneSession, events), storyDay, MaxMillis).Marks[0].Code; got != want {
+		if got := Evaluate(story(t, oneSession, events), storyDay, MaxMillis).Marks[0].Code; got != want {
 			t.Errorf("%s: %s, want %s", events, got, want)
 		}
 	}
@@ -198,7 +198,7 @@ func TestContinuousLeaveHasItsTimesOnTheFirstAndTheLastDay(t *testing.T) {
 
 		var got []string
 		for day := n.First; day <= n.Last; day++ {
-			got = append(got, Judge(f, day, MaxMillis).Marks[0].Code.String())
+			got = append(got, Evaluate(f, day, MaxMillis).Marks[0].Code.String())
 		}
 		if strings.Join(got, " ") != c.want {
 			t.Errorf("%s, continuous %t: %v, want %s", c.hours, c.continuous, got, c.want)
@@ -230,7 +230,7 @@ func TestContinuousLeaveFollowsTheCalendarOverNights(t *testing.T) {
 
 		var got []string
 		for day := storyDay - 1; day <= storyDay+2; day++ {
-			m := Judge(f, day, MaxMillis).Marks[0]
+			m := Evaluate(f, day, MaxMillis).Marks[0]
 			if m.Code == Excused && m.Leave == 0 {
 				got = append(got, "all")
 			} else {
@@ -266,7 +266,7 @@ func TestPersonWhoIsSentHomeGetsTheCodeOfTheNote(t *testing.T) {
 	f, n := story(t, oneSession, "in 06:55"), storyLeave(t, 0, []string{"09:00-", "sent_home"})
 	n.Last++
 	f.Entered = append(f.Entered, Fact{Content: n})
-	if m := Judge(f, storyDay+1, MaxMillis).Marks[0]; m != (Mark{Code: Sick}) {
+	if m := Evaluate(f, storyDay+1, MaxMillis).Marks[0]; m != (Mark{Code: Sick}) {
 		t.Errorf("the next day of the note: %+v", m)
 	}
 }
@@ -276,7 +276,8 @@ func TestLateFromIsTheFirstMinuteOfALateArrival(t *testing.T) {
 		f := story(t, oneSession, leave)
 		l := f.Leave(DatedSession{storyDay, 1, oneSession[0]})
 		for at, want := range map[Minute]Code{l.LateFrom() - 1: Present, l.LateFrom(): Late} {
-			if got := Judge(story(t, oneSession, leave+", in "+at.String()), storyDay, 0).Marks[0].Code; got != want {
+			in := story(t, oneSession, leave+", in "+at.String())
+			if got := Evaluate(in, storyDay, 0).Marks[0].Code; got != want {
 				t.Errorf("%s, in %s: %s, want %s", leave, at, got, want)
 			}
 		}

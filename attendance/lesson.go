@@ -64,7 +64,8 @@ func (s Slot) Repeats(other Slot) bool {
 }
 
 // Lesson is a teacher's entry for a lesson or an activity, such as a prayer. It is independent of any timetable. A
-// lesson affects attendance codes only through its observations. [JudgeLesson] computes each pupil's lesson attendance.
+// lesson affects attendance codes only through its observations. [EvaluateLesson] computes each pupil's lesson
+// attendance.
 type Lesson struct {
 	Slot
 	HasPeriods  bool   // false for an activity
@@ -86,8 +87,8 @@ type Lesson struct {
 	Observations ObservationChanges
 
 	// Unmentioned lists the pupils whom an update through the API did not name, ascending. They stay in Present, Late
-	// or Missing from an earlier save. If the server's clock was wrong, a time correction ([Shift]) may move this
-	// update to another day, and then leaves those pupils behind. The receiving node sets the field.
+	// or Missing from an earlier save. If the server's clock was wrong, a time correction ([TimeCorrection]) may move
+	// this update to another day, and then leaves those pupils behind. The receiving node sets the field.
 	Unmentioned []uint64
 }
 
@@ -98,7 +99,7 @@ type LeaveReport struct {
 	Code   Code // Sick, Excused or Absent
 
 	// The receiving node sets these.
-	Session  uint8 // the pupil's session; see [JudgeInput.SessionOf]
+	Session  uint8 // the pupil's session; see [EvalInput.SessionOf]
 	InNight  bool  // that session began on the day before the lesson
 	AtSchool bool  // the pupil came to school on the day of that session
 }

@@ -83,7 +83,7 @@ func TestMarkOfAMissingPupil(t *testing.T) {
 		{nightShift, "25:00-26:00", "in 21:55", "skipped"},
 		{nightShift, "25:00-26:00", "in 21:55, leave 0 25:30-27:00", "excused"},
 	} {
-		got := JudgeLesson(story(t, c.sessions, c.events), 1, storyLesson(c.hours), nil)
+		got := EvaluateLesson(story(t, c.sessions, c.events), 1, storyLesson(c.hours), nil)
 		if toldMark(got) != c.want {
 			t.Errorf("%s after %q: %s, want %s", c.hours, c.events, toldMark(got), c.want)
 		}
@@ -100,7 +100,7 @@ func TestListsOfALessonComeBeforeAllFacts(t *testing.T) {
 	before.Present = []uint64{5, 6}
 
 	for user, want := range map[uint64]Code{1: 0, 2: Present, 3: Late, 4: Present, 5: Late, 6: Sick} {
-		if got := JudgeLesson(f, user, l, []Lesson{before, club}); got != (LessonMark{Code: want}) {
+		if got := EvaluateLesson(f, user, l, []Lesson{before, club}); got != (LessonMark{Code: want}) {
 			t.Errorf("user %d: %q, want %q", user, toldMark(got), want)
 		}
 	}
@@ -110,7 +110,7 @@ func TestUndecidedClaimMakesAMarkUnsure(t *testing.T) {
 	f := story(t, oneSession, "missed 1 07:15")
 	f.Claims = []Claim{{Seq: 5, Kind: In, At: storyTime(t, "06:55"), Delivered: storyTime(t, "12:00")}}
 
-	if got := toldMark(JudgeLesson(f, 1, storyLesson("08:45-10:15"), nil)); got != "absent?" {
+	if got := toldMark(EvaluateLesson(f, 1, storyLesson("08:45-10:15"), nil)); got != "absent?" {
 		t.Errorf("the mark is %s", got)
 	}
 }
@@ -126,7 +126,7 @@ func TestMarkDependsOnWhenTheTeacherLooked(t *testing.T) {
 	} {
 		l := storyLesson("07:15-08:45")
 		l.At = storyTime(t, c.looked)
-		if got := toldMark(JudgeLesson(story(t, oneSession, c.events), 1, l, nil)); got != c.want {
+		if got := toldMark(EvaluateLesson(story(t, oneSession, c.events), 1, l, nil)); got != c.want {
 			t.Errorf("%s, saved at %s: %s, want %s", c.events, c.looked, got, c.want)
 		}
 	}
@@ -139,7 +139,7 @@ func TestMonthOfAnEarlierEditionNeedsTwoPresentMarksForACertainSkip(t *testing.T
 	f.Closed = []ClosedMonth{{GroupID: 1, Days: storyDay.Month(), Edition: RollHoursEdition}}
 
 	for want, others := range map[string][]Lesson{"skipped?": nil, "skipped": {later}} {
-		if got := toldMark(JudgeLesson(f, 1, storyLesson("08:45-10:15"), others)); got != want {
+		if got := toldMark(EvaluateLesson(f, 1, storyLesson("08:45-10:15"), others)); got != want {
 			t.Errorf("the mark is %s, want %s", got, want)
 		}
 	}

@@ -27,8 +27,8 @@ func (m LessonMark) HasSkipped() bool { return m.Code == Skipped && !m.Unsure }
 // walk is the time that a pupil may need to walk from the gate to the classroom.
 const walk Millis = 10 * 60_000
 
-// JudgeLesson computes a pupil's attendance in a lesson. f must cover the day of the lesson, and others contains that
-// day's lessons in which the pupil was marked present or late. The first matching rule applies:
+// EvaluateLesson computes a pupil's attendance in a lesson. f must cover the day of the lesson, and others contains
+// that day's lessons in which the pupil was marked present or late. The first matching rule applies:
 //
 //   - A pupil whom the lesson does not list has no code.
 //   - A pupil who was marked present or late, in this lesson or in one that overlaps at least half of it, gets that
@@ -40,8 +40,9 @@ const walk Millis = 10 * 60_000
 //   - Any other pupil gets the session's code if that is Sick, Excused or OnDuty, and Absent otherwise.
 //
 // For a lesson from 08:45 to 10:15, a missing pupil who arrived at 06:55 has skipped it, and one who arrived at 09:30
-// is absent. JudgeLesson ignores the rest of the class, so the caller must set Unsure if the session's code is Unknown.
-func JudgeLesson(f JudgeInput, user uint64, l Lesson, others []Lesson) LessonMark {
+// is absent. EvaluateLesson ignores the rest of the class, so the caller must set Unsure if the session's code is
+// Unknown.
+func EvaluateLesson(f EvalInput, user uint64, l Lesson, others []Lesson) LessonMark {
 	if code := l.Listed(user); code != Absent {
 		return LessonMark{Code: code}
 	}
@@ -57,7 +58,7 @@ func JudgeLesson(f JudgeInput, user uint64, l Lesson, others []Lesson) LessonMar
 		return LessonMark{Code: cmp.Or(x.excuse(&f, session, Approved), Absent)}
 	}
 
-	j, i := newSessionJudge(&f, session)
+	j, i := newSessionEvaluator(&f, session)
 	seen, _ := j.admitClaims(nil)
 	mark := j.lessonMark(i, x, seen, isDuring)
 	// A claim is an offline check-in from a phone. The result is unsure if accepting all claims would change it.
@@ -77,13 +78,13 @@ type missedLesson struct {
 }
 
 // missed returns a lesson of session s as the person has missed it.
-func (f *JudgeInput) missed(l Lesson, s DatedSession) missedLesson {
+func (f *EvalInput) missed(l Lesson, s DatedSession) missedLesson {
 	return missedLesson{Lesson: l, hours: l.within(s.Day), looked: f.lookedAt(l, s)}
 }
 
 // RequestedFor returns the code of the pending request that would excuse the person from a lesson, or 0. It also
 // reports whether that lesson has made the request.
-func (f *JudgeInput) RequestedFor(l Lesson) (code Code, isOwn bool) {
+func (f *EvalInput) RequestedFor(l Lesson) (code Code, isOwn bool) {
 	for _, fact := range f.Entered {
 		if n, ok := fact.Content.(Note); ok && l.HasRequested(n) {
 			return n.Code, true
@@ -95,7 +96,7 @@ func (f *JudgeInput) RequestedFor(l Lesson) (code Code, isOwn bool) {
 
 // lookedAt returns when the teacher last marked the person absent in a lesson. For an entry from paper, that is the
 // lesson's end.
-func (f *JudgeInput) lookedAt(l Lesson, s DatedSession) Millis {
+func (f *EvalInput) lookedAt(l Lesson, s DatedSession) Millis {
 	at, end := l.At, f.Zone.At(l.Day, l.Until)
 	for _, o := range f.Observations.In(s.Day, s.Number) {
 		// Consider the absent marks from lessons up to this lesson's end. A mark from paper is dated exactly at the
@@ -107,15 +108,15 @@ func (f *JudgeInput) lookedAt(l Lesson, s DatedSession) Millis {
 	return min(at, end)
 }
 
-// lessonMark applies the last three rules of [JudgeLesson] for session i, counting only the check-ins in seen. isDuring
-// is whether the lesson overlaps that session.
-func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool) LessonMark {
+// lessonMark applies the last three rules of [EvaluateLesson] for session i, counting only the check-ins in seen.
+// isDuring is whether the lesson overlaps that session.
+func (j *evaluator) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool) LessonMark {
 	s, fix := j.dated(i), &j.near[i].fix
 	// Staff have corrected the code to Sick, Excused or OnDuty.
 	if Sick <= fix.Code && fix.Code <= OnDuty {
 		return LessonMark{Code: fix.Code}
 	}
-	if code := x.excuse(j.JudgeInput, s, Approved); code != 0 {
+	if code := x.excuse(j.EvalInput, s, Approved); code != 0 {
 		return LessonMark{Code: code}
 	}
 
@@ -137,7 +138,7 @@ func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool
 		// The pupil was at school, and the code is not corrected to Absent. Skipping is certain unless a request for
 		// leave awaits a decision. Earlier editions also need a check-in, or "present" or "late" in two forms.
 		isSure := j.Edition(x.Day) >= EvidenceEdition || m.ArrivedAt != 0 || j.countTicks(i, x) > 1
-		return LessonMark{Code: Skipped, Unsure: !isSure || x.excuse(j.JudgeInput, s, Requested) != 0}
+		return LessonMark{Code: Skipped, Unsure: !isSure || x.excuse(j.EvalInput, s, Requested) != 0}
 	case Sick <= m.Code && m.Code <= OnDuty:
 		// The session's code is Sick, Excused or OnDuty.
 		return LessonMark{Code: m.Code}
@@ -148,7 +149,7 @@ func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool
 // countTicks returns the number of roll calls and lessons that marked the pupil present or late. A corrected code
 // counts as the roll call. countTicks reads the lessons' lists, because earlier releases stored no observation
 // for a mark that repeated another.
-func (j *judge) countTicks(i int, x missedLesson) (n int) {
+func (j *evaluator) countTicks(i int, x missedLesson) (n int) {
 	isInRoll := func(o Observed) bool { return o.IsTick() && o.LessonID == 0 }
 	if j.near[i].fix.Code != 0 || slices.ContainsFunc(j.observed(i), isInRoll) {
 		n++
@@ -163,7 +164,7 @@ func (j *judge) countTicks(i int, x missedLesson) (n int) {
 
 // excuse returns the attendance code of the notes in the given state that cover half of the lesson, or the moment at
 // which the teacher looked. Otherwise it returns 0.
-func (x missedLesson) excuse(f *JudgeInput, s DatedSession, state NoteState) Code {
+func (x missedLesson) excuse(f *EvalInput, s DatedSession, state NoteState) Code {
 	notes := f.notesOf(s, state)
 	if len(notes) == 0 {
 		return 0
@@ -232,7 +233,7 @@ func (a interval) overlaps(b interval) bool { return a.from < b.until && b.from 
 //
 // For a slot outside all sessions, such as a prayer at 18:00, it returns the day's last session that has started, or
 // else the first. On a day without sessions, only the result's Day is set.
-func (f *JudgeInput) SessionOf(s Slot) (session DatedSession, isDuring bool) {
+func (f *EvalInput) SessionOf(s Slot) (session DatedSession, isDuring bool) {
 	session.Day = s.Day
 	var most Minute
 	for day := s.Day - 1; day <= s.Day; day++ {
@@ -255,7 +256,7 @@ func (f *JudgeInput) SessionOf(s Slot) (session DatedSession, isDuring bool) {
 // notesOf returns the leave notes in the given state that apply to a session, sorted by precedence. Unlike excusals, it
 // includes notes whose hours lie outside the session, and notes for a day without school. It omits notes with the code
 // Late, which only explain a late arrival.
-func (f *JudgeInput) notesOf(s DatedSession, state NoteState) (all []excusal) {
+func (f *EvalInput) notesOf(s DatedSession, state NoteState) (all []excusal) {
 	for _, fact := range slices.Backward(f.Entered) {
 		n, ok := fact.Content.(Note)
 		if !ok || n.State != state || n.Code == Late {

@@ -53,7 +53,7 @@ const (
 
 // Level 15 was released in 0.4.0.
 const (
-	// ClockLevel adds time corrections ([PutShift]). Setting the clock back leaves stored dates unchanged.
+	// ClockLevel adds time corrections ([PutTimeCorrection]). Setting the clock back leaves stored dates unchanged.
 	ClockLevel = 15
 	// ReplaceLevel prevents an API token from erasing an administrator.
 	ReplaceLevel = 15
@@ -131,7 +131,7 @@ const (
 	// direction, or an [Exit] (Tap.MayReverse).
 	ReversalLevel = 20
 	// ExitLevel makes a card scan a departure after an exit pass, being sent home, or the closure of the school; see
-	// [JudgeInput.IsLeaving].
+	// [EvalInput.IsLeaving].
 	ExitLevel = 20
 	// KeepYearsLevel keeps all school years until an administrator has set Params.KeepYears.
 	KeepYearsLevel = 20

@@ -143,12 +143,12 @@ func (l Link) HasSecret(text string) bool {
 	return l.Secret != "" && hmac.Equal([]byte(l.Secret), []byte(text))
 }
 
-// Session returns the session id shared by all devices of the guardian with the given phone number. Changing the secret
+// SignIn returns the session id shared by all devices of the guardian with the given phone number. Changing the secret
 // or the number changes the id, which signs those devices out.
-func (l Link) Session(phone PhoneNumber) SessionID {
+func (l Link) SignIn(phone PhoneNumber) SignInID {
 	mac := hmac.New(sha256.New, []byte(l.Secret))
 	mac.Write([]byte(phone))
-	return SessionID(binary.BigEndian.Uint64(mac.Sum(nil)))
+	return SignInID(binary.BigEndian.Uint64(mac.Sum(nil)))
 }
 
 // IsLocked reports whether the link refuses all further attempts today. Devices that have already opened it keep
@@ -322,7 +322,7 @@ func (c Command) checkGuardian() error {
 		return nil
 	case !isChoice && !isLeave && !isPhoto:
 		return errors.New("a guardian can only request leave for the own child")
-	case c.Sender == Sender{} || c.Sender != Sender{Session: c.Sender.Session, Secret: c.Sender.Secret}:
+	case c.Sender == Sender{} || c.Sender != Sender{SignIn: c.Sender.SignIn, Secret: c.Sender.Secret}:
 		return errors.New("a guardian's request needs a session, without a role or epochs")
 	case isChoice, isPhoto, note.State == Requested && put.ID == 0, isWithdrawal && put.ID != 0:
 		// A request must be new (ID 0), and a withdrawal must name a stored request.

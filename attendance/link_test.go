@@ -78,7 +78,7 @@ func TestTriesOfALinkAreBounded(t *testing.T) {
 }
 
 func TestGuardianCanSendOnlyTriesAndRequests(t *testing.T) {
-	session := Sender{Session: 7, Secret: 1}
+	signIn := Sender{SignIn: 7, Secret: 1}
 	note := func(id uint64, change func(*Note)) Body {
 		n := Note{UserID: 3, Dates: Dates{20_780, 20_780}, Code: Sick, State: Requested, ByGuardian: true}
 		change(&n)
@@ -94,19 +94,19 @@ func TestGuardianCanSendOnlyTriesAndRequests(t *testing.T) {
 		want   bool
 	}{
 		"try":                   {link(3, LinkMissed), Sender{}, true},
-		"request":               {request, session, true},
-		"withdrawal":            {note(1, func(n *Note) { n.State = Withdrawn }), session, true},
+		"request":               {request, signIn, true},
+		"withdrawal":            {note(1, func(n *Note) { n.State = Withdrawn }), signIn, true},
 		"try for another pupil": {link(4, LinkOpened), Sender{}, false},
-		"replacement":           {link(3, LinkReplaced), session, false},
+		"replacement":           {link(3, LinkReplaced), signIn, false},
 		"no session":            {request, Sender{}, false},
-		"a role":                {request, Sender{Role: Admin, Session: 7}, false},
-		"another pupil":         {note(0, func(n *Note) { n.UserID = 4 }), session, false},
-		"approval":              {note(0, func(n *Note) { n.State = Approved }), session, false},
-		"on duty":               {note(0, func(n *Note) { n.Code = OnDuty }), session, false},
-		"unmarked":              {note(0, func(n *Note) { n.ByGuardian = false }), session, false},
-		"change":                {note(1, func(*Note) {}), session, false},
+		"a role":                {request, Sender{Role: Admin, SignIn: 7}, false},
+		"another pupil":         {note(0, func(n *Note) { n.UserID = 4 }), signIn, false},
+		"approval":              {note(0, func(n *Note) { n.State = Approved }), signIn, false},
+		"on duty":               {note(0, func(n *Note) { n.Code = OnDuty }), signIn, false},
+		"unmarked":              {note(0, func(n *Note) { n.ByGuardian = false }), signIn, false},
+		"change":                {note(1, func(*Note) {}), signIn, false},
 		"check-in":              {CheckIn{UserID: 3, Kind: In}, Sender{}, false},
-		"deletion":              {DeleteFact{Kind: NoteFact, ID: 1}, session, false},
+		"deletion":              {DeleteFact{Kind: NoteFact, ID: 1}, signIn, false},
 	} {
 		c := Command{Principal: Principal{GuardianPrincipal, 3}, Sender: tt.sender, Node: "n1", Body: tt.body}
 		if err := c.Check(); (err == nil) != tt.want {

@@ -11,7 +11,7 @@ import (
 //
 // A day has up to two sessions, such as a morning and an afternoon. A [Mark] is the result for one session, with an
 // attendance code such as Present, Absent, or NotYet for a person who may still come. A department is any group that is
-// not a class. A [JudgeInput] holds all the data from which one person's attendance is computed.
+// not a class. A [EvalInput] holds all the data from which one person's attendance is computed.
 
 // ListChange records that the groups or the account of a person changed during a day.
 type ListChange struct {
@@ -25,8 +25,8 @@ type ListChange struct {
 	Stood []Fact
 }
 
-// IsAboutLetters reports whether the fact is a note or a correction, the two kinds that set attendance codes directly.
-func (f Fact) IsAboutLetters() bool { return f.Kind() == NoteFact || f.Kind() == CorrectionFact }
+// IsAboutCodes reports whether the fact is a note or a correction, the two kinds that set attendance codes directly.
+func (f Fact) IsAboutCodes() bool { return f.Kind() == NoteFact || f.Kind() == CorrectionFact }
 
 // Settled contains the groups and sessions that count for a person on a day when their memberships changed.
 type Settled struct {
@@ -41,7 +41,7 @@ type LastDay struct {
 }
 
 // beforeLeaving returns sessions without those that follow the person's exit from all groups; see [LastDay].
-func (f *JudgeInput) beforeLeaving(day Day, sessions []Hours) []Hours {
+func (f *EvalInput) beforeLeaving(day Day, sessions []Hours) []Hours {
 	for _, last := range f.LastDays {
 		if last.Day == day {
 			return sessions[:min(len(sessions), last.Sessions)]
@@ -60,7 +60,7 @@ func (f *JudgeInput) beforeLeaving(day Day, sessions []Hours) []Hours {
 // The direction of a card scan depends on the result, so changing these rules requires a new command level; see
 // testdata/settled.golden. Settle therefore keeps two rules of level 14, which affect which claims count: leave excuses
 // only its own hours, and the most recently changed note sets the attendance code.
-func (f *JudgeInput) Settle(changes []ListChange) Settled {
+func (f *EvalInput) Settle(changes []ListChange) Settled {
 	day := changes[0].Day
 	settled := Settled{Groups: changes[0].Before}
 	byChange := false // The person is absent only because of an earlier change, which may have been a mistake.
@@ -99,7 +99,7 @@ func (f *JudgeInput) Settle(changes []ListChange) Settled {
 
 // unreplaced returns the groups in old that no group in after replaces. Any class replaces a class. A department
 // replaces a department only if it is not in first, the person's groups before the day's first change.
-func (f *JudgeInput) unreplaced(day Day, old, after, first []uint64) []uint64 {
+func (f *EvalInput) unreplaced(day Day, old, after, first []uint64) []uint64 {
 	return slices.DeleteFunc(slices.Clone(old), func(left uint64) bool {
 		isClass := !f.isDepartment(day, left)
 		return slices.ContainsFunc(after, func(g uint64) bool {
@@ -113,7 +113,7 @@ func (f *JudgeInput) unreplaced(day Day, old, after, first []uint64) []uint64 {
 
 // keepsDay reports whether the day of the change c still counts for the old groups. old and changed are the person's
 // data with the groups before and after c.
-func keepsDay(old, changed JudgeInput, c ListChange) bool {
+func keepsDay(old, changed EvalInput, c ListChange) bool {
 	had := old.marksAt(c)
 	var hours []Hours
 	if changed.IsMember(c.Day) {
@@ -128,7 +128,7 @@ func keepsDay(old, changed JudgeInput, c ListChange) bool {
 		// unless the command named today as the first day.
 		over := len(hours) > 0 && c.At > changed.Zone.At(c.Day, hours[len(hours)-1].End)
 		if len(had) == 0 { // The person had no group, so notes entered after the change count, too.
-			return over && !c.Named && hasOnly(Judge(changed, c.Day, c.At).Marks, Absent)
+			return over && !c.Named && hasOnly(Evaluate(changed, c.Day, c.At).Marks, Absent)
 		}
 		return over && !c.Named && hasOnly(changed.marksAt(c), Absent)
 	case slices.Equal(old.Sessions(c.Day), hours):
@@ -147,13 +147,13 @@ func keepsDay(old, changed JudgeInput, c ListChange) bool {
 }
 
 // GroupsOn returns the groups of the person on a day, ascending.
-func (f *JudgeInput) GroupsOn(day Day) []uint64 {
+func (f *EvalInput) GroupsOn(day Day) []uint64 {
 	all := slices.Sorted(maps.Keys(f.Groups))
 	return slices.DeleteFunc(all, func(g uint64) bool { return !f.InAny(day, g) })
 }
 
 // withGroups returns a copy for Settle, in which the person is in exactly these groups on a day.
-func (f *JudgeInput) withGroups(day Day, groups []uint64) JudgeInput {
+func (f *EvalInput) withGroups(day Day, groups []uint64) EvalInput {
 	other := *f
 	other.Groups, other.settles = WithGroups(f.Groups, day, groups), true
 	return other
@@ -174,11 +174,11 @@ func WithGroups(days map[uint64]DaySet, day Day, groups []uint64) map[uint64]Day
 
 // marksAt returns the results for the day of a change as they were at that moment. It uses the check-ins up to
 // change.At, and the notes, corrections and observations in change.Stood.
-func (f *JudgeInput) marksAt(change ListChange) []Mark {
+func (f *EvalInput) marksAt(change ListChange) []Mark {
 	then := f.until(change.At)
 	then.Observations = ObservationsIn(change.Stood)
-	then.Entered = append(slices.DeleteFunc(slices.Clone(f.Entered), Fact.IsAboutLetters), change.Stood...)
-	return Judge(then, change.Day, change.At).Marks
+	then.Entered = append(slices.DeleteFunc(slices.Clone(f.Entered), Fact.IsAboutCodes), change.Stood...)
+	return Evaluate(then, change.Day, change.At).Marks
 }
 
 // hasBegun reports whether any session has an arrival, or a code other than NotYet and NoSchool.

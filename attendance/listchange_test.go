@@ -15,7 +15,7 @@ const oldClass, newClass, club, otherClub uint64 = 1, 2, 3, 4
 
 // settledAfter returns the groups that count after a story, whose lists change at a time. The first list is that of
 // the morning. The old class has the story's sessions, and all others follow the site.
-func settledAfter(f JudgeInput, site []Hours, at Millis, stood int, lists ...[]uint64) []uint64 {
+func settledAfter(f EvalInput, site []Hours, at Millis, stood int, lists ...[]uint64) []uint64 {
 	facts := f.Entered[1:min(1+stood, len(f.Entered))]
 	f.Entered = slices.Concat(gateFacts(weekdays(site...)).Entered, f.Entered)
 	f.Departments, f.Groups = []uint64{club, otherClub}, WithGroups(nil, storyDay, lists[len(lists)-1])
@@ -72,7 +72,7 @@ func TestGroupThatIsLeftKeepsTheDayOfAClubsMember(t *testing.T) {
 func TestSettleKeepsTheRulesOfLevel14(t *testing.T) {
 	f, at := story(t, twoSessions, "note 1, out 13:30"), storyTime(t, "13:45")
 	f.Claims = []Claim{{Seq: 9, Kind: In, At: storyTime(t, "07:55"), Delivered: storyTime(t, "09:00")}}
-	if got := Judge(f, storyDay, at).Letters(); got != (Letters{Present, Present}) {
+	if got := Evaluate(f, storyDay, at).Codes(); got != (DayCodes{Present, Present}) {
 		t.Errorf("letters %v: the claim gains nothing, and counts", got)
 	}
 

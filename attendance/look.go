@@ -7,7 +7,7 @@ import "slices"
 // the button "all present" selects, and what each row stores.
 //
 // A session is a block of school hours with one arrival, such as a morning. An [Observation] is the stored mark about
-// one person, such as "absent at 07:20". A [JudgeInput] holds all the data from which one person's attendance is
+// one person, such as "absent at 07:20". A [EvalInput] holds all the data from which one person's attendance is
 // computed. A judge, j, does that computation for one day, and a step is an arrival or a departure.
 type Look struct {
 	Session    DatedSession
@@ -20,13 +20,13 @@ type Look struct {
 }
 
 // LookAtRoll returns the Look for a roll call that is saved at now. s must be one of the person's sessions.
-func (f *JudgeInput) LookAtRoll(s DatedSession, now Millis) Look {
+func (f *EvalInput) LookAtRoll(s DatedSession, now Millis) Look {
 	return f.look(s, interval{s.Start, s.End}, now)
 }
 
 // LookAtLesson returns the Look for a lesson that is saved at now, and reports whether the lesson overlaps a session. A
 // lesson that starts at 08:45 and is saved at 08:35 takes attendance as of 08:45.
-func (f *JudgeInput) LookAtLesson(slot Slot, now Millis) (Look, bool) {
+func (f *EvalInput) LookAtLesson(slot Slot, now Millis) (Look, bool) {
 	s, isDuring := f.SessionOf(slot)
 	if !isDuring {
 		return Look{}, false
@@ -37,7 +37,7 @@ func (f *JudgeInput) LookAtLesson(slot Slot, now Millis) (Look, bool) {
 }
 
 // look returns the Look for a form that is saved at now. hours are those of the lesson, or of the whole session.
-func (f *JudgeInput) look(s DatedSession, hours interval, now Millis) Look {
+func (f *EvalInput) look(s DatedSession, hours interval, now Millis) Look {
 	from, until := f.Zone.At(s.Day, hours.from), f.Zone.At(s.Day, hours.until)
 	if now < until {
 		return Look{Session: s, At: now, leaveAt: max(now, from)}
@@ -64,12 +64,12 @@ const (
 )
 
 // Expect returns what is known about the person at the time of l. Like the evacuation list, it uses
-// [JudgeInput.Presence]. It ignores arrivals that may have been sent from outside the school, so the teacher has to
+// [EvalInput.Presence]. It ignores arrivals that may have been sent from outside the school, so the teacher has to
 // confirm them.
-func (f *JudgeInput) Expect(l Look) Expectation {
+func (f *EvalInput) Expect(l Look) Expectation {
 	s, then := l.Session, f.until(l.At)
 	then = then.WithoutRemote(In)
-	j, i := newSessionJudge(&then, s)
+	j, i := newSessionEvaluator(&then, s)
 	seen, _ := j.admitClaims(nil)
 	steps := j.sequence(seen, nil)
 	leave, at := f.Leave(s), j.minute(l.leaveAt)
@@ -97,9 +97,9 @@ func (f *JudgeInput) Expect(l Look) Expectation {
 	return ExpectUnknown
 }
 
-// ExpectFromRecords is like [JudgeInput.Expect], but ignores the teachers' marks. A teacher can take her mark back, so
+// ExpectFromRecords is like [EvalInput.Expect], but ignores the teachers' marks. A teacher can take her mark back, so
 // another teacher's mark must not depend on it.
-func (f *JudgeInput) ExpectFromRecords(l Look) Expectation {
+func (f *EvalInput) ExpectFromRecords(l Look) Expectation {
 	records := *f
 	records.Observations = nil
 	return records.Expect(l)
@@ -112,7 +112,7 @@ func (f *JudgeInput) ExpectFromRecords(l Look) Expectation {
 // A check-in or a correction needs no repetition. A prefilled row also must not bring back a pupil who has checked out
 // or got leave since the form was opened. Nor may it end an exit, such as being sent home shortly before the end of a
 // lesson that is entered afterwards.
-func (f *JudgeInput) NeedsRepeatedTick(l Look) bool {
+func (f *EvalInput) NeedsRepeatedTick(l Look) bool {
 	if then := f.until(l.At); then.Presence(l.Session.Day, l.At).Exit.Reason != 0 {
 		return false
 	}
@@ -123,9 +123,9 @@ func (f *JudgeInput) NeedsRepeatedTick(l Look) bool {
 // Confirms reports whether marking the person absent again at l adds information. It does if it is the first such mark
 // at or after AbsentFrom, because a delayed check-in can then no longer disprove the absence. For example, with
 // AbsentFrom at 08:00, a mark at 08:49 confirms a mark from 07:19.
-func (f *JudgeInput) Confirms(l Look) bool {
+func (f *EvalInput) Confirms(l Look) bool {
 	s := l.Session
-	if !f.IsOverdue(l) || Judge(*f, s.Day, l.At).Marks[s.Number-1].Code != Absent {
+	if !f.IsOverdue(l) || Evaluate(*f, s.Day, l.At).Marks[s.Number-1].Code != Absent {
 		return false
 	}
 	a := f.Absence(s.Day, s.Number)
@@ -133,20 +133,20 @@ func (f *JudgeInput) Confirms(l Look) bool {
 }
 
 // IsOverdue reports whether a person who has not arrived by the time of l counts as absent.
-func (f *JudgeInput) IsOverdue(l Look) bool {
+func (f *EvalInput) IsOverdue(l Look) bool {
 	leave := f.Leave(l.Session)
 	return l.At >= f.Zone.At(l.Session.Day, leave.AbsentFrom())
 }
 
 // until returns a copy of f without the check-ins and observations after t.
-func (f *JudgeInput) until(t Millis) JudgeInput {
+func (f *EvalInput) until(t Millis) EvalInput {
 	then := f.CheckInsUntil(t)
 	then.Observations = slices.DeleteFunc(slices.Clone(f.Observations), func(o Observed) bool { return o.At > t })
 	return then
 }
 
 // CheckInsUntil returns a copy of f without the records and claims after t.
-func (f *JudgeInput) CheckInsUntil(t Millis) JudgeInput {
+func (f *EvalInput) CheckInsUntil(t Millis) EvalInput {
 	then := *f
 	then.Records = slices.DeleteFunc(slices.Clone(f.Records), func(x Sighting) bool { return x.At > t })
 	then.Claims = slices.DeleteFunc(slices.Clone(f.Claims), func(c Claim) bool { return c.At > t })
@@ -168,7 +168,7 @@ type Save struct {
 // Saw is Present if the form came from the school's network, and was both saved and received while that session was
 // open. Otherwise, Saw is Unknown, which changes the teacher's code from Absent to Unknown. For example, Monday's roll
 // call does not prove presence if it is received from the internet, at 19:00, or on Tuesday.
-func (f *JudgeInput) AtWork(x Save, now Millis) (o Observation, ok bool) {
+func (f *EvalInput) AtWork(x Save, now Millis) (o Observation, ok bool) {
 	s, _ := f.SessionOf(x.Of)
 	isOpen := func(t Millis) bool {
 		return f.Zone.At(s.Day, s.Start+s.Opens) <= t && t < f.Zone.At(s.Day, s.End+s.Closes+1)
@@ -189,7 +189,7 @@ func (f *JudgeInput) AtWork(x Save, now Millis) (o Observation, ok bool) {
 	// observation does (see ArrivalByRoll), so it still adds information after such a mark.
 	isKnown := func(old Observed) bool { return (old.IsTick() || old.Saw == saw) && (old.IsOwn() || saw != Present) }
 	// The observation adds nothing if the teacher has checked in.
-	hasCome := Judge(*f, s.Day, now).Marks[s.Number-1].ArrivedAt != 0
+	hasCome := Evaluate(*f, s.Day, now).Marks[s.Number-1].ArrivedAt != 0
 	return o, !hasCome && !slices.ContainsFunc(f.Observations.In(s.Day, s.Number), isKnown)
 }
 

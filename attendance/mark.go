@@ -42,7 +42,7 @@ func (s stay) mark(code Code) Mark {
 }
 
 // marks returns the mark of each session of the day, counting only the check-ins in seen.
-func (j *judge) marks(seen []Sighting) []Mark {
+func (j *evaluator) marks(seen []Sighting) []Mark {
 	var buffer [usualSteps]step
 	steps := j.sequence(seen, buffer[:0])
 	if len(j.today) == 0 {
@@ -80,7 +80,7 @@ func visit(steps []step) (s stay) {
 }
 
 // stay returns the stay for session i, with the corrected times applied.
-func (j *judge) stay(i int, steps []step) (s stay) {
+func (j *evaluator) stay(i int, steps []step) (s stay) {
 	// returned is set once the person has come back after the session's end. A further departure then changes only
 	// s.out, so that s.gone keeps the time at which the person left the session.
 	returned := false
@@ -123,7 +123,7 @@ func (j *judge) stay(i int, steps []step) (s stay) {
 
 // correctedSighting returns a corrected time of session i as a Sighting. It returns zero for a correction to "no
 // arrival" or "no departure".
-func (j *judge) correctedSighting(i int, kind Kind, t correctedTime) Sighting {
+func (j *evaluator) correctedSighting(i int, kind Kind, t correctedTime) Sighting {
 	if !t.isTime() {
 		return Sighting{}
 	}
@@ -131,7 +131,7 @@ func (j *judge) correctedSighting(i int, kind Kind, t correctedTime) Sighting {
 }
 
 // mark returns the mark of session i, which must belong to j.day.
-func (j *judge) mark(i int, steps []step) Mark {
+func (j *evaluator) mark(i int, steps []step) Mark {
 	h, fix := &j.near[i].Hours, &j.near[i].fix
 	s := j.stay(i, steps)
 	m := s.mark(0)
@@ -226,13 +226,13 @@ func (j *judge) mark(i int, steps []step) Mark {
 
 // outlastsArrival reports whether leave sets the attendance code of a person who has come. Official travel does,
 // because it is a day of work even if the teacher checks in at 08:00.
-func (j *judge) outlastsArrival(leave *Leave, arrived Millis) bool {
+func (j *evaluator) outlastsArrival(leave *Leave, arrived Millis) bool {
 	return (leave.excusesAll && leave.Excuse.Reason == OfficialTravel) || j.isShortVisit(leave, arrived)
 }
 
 // isShortVisit reports whether a person with leave for the whole session has arrived in its second half, from 10:38 on.
 // A sick pupil who brings the doctor's letter at 13:40 stays sick.
-func (j *judge) isShortVisit(leave *Leave, arrived Millis) bool {
+func (j *evaluator) isShortVisit(leave *Leave, arrived Millis) bool {
 	h := &leave.session
 	return arrived != 0 && leave.isWhole() && 2*j.minute(arrived) >= h.Start+h.End &&
 		j.Edition(j.day) >= EvidenceEdition
@@ -240,14 +240,14 @@ func (j *judge) isShortVisit(leave *Leave, arrived Millis) bool {
 
 // isExcusedLater reports whether leave replaces a correction to Absent, because it was entered afterwards. A note for
 // many people at once, such as a class trip, says nothing about one person's absence.
-func (j *judge) isExcusedLater(leave *Leave, fix *Corrections) bool {
+func (j *evaluator) isExcusedLater(leave *Leave, fix *Corrections) bool {
 	note := &leave.Excuse
 	return fix.Code == Absent && note.Rank > fix.codeAfter && !note.Yields && j.Edition(j.day) >= EvidenceEdition
 }
 
 // minutesEarly returns how many minutes before the session's end the person left, not counting minutes of leave. It
 // returns 0 within the EarlyTolerance, and for a departure before the start without an arrival.
-func (j *judge) minutesEarly(leave *Leave, s stay) Minute {
+func (j *evaluator) minutesEarly(leave *Leave, s stay) Minute {
 	if s.gone.At == 0 {
 		return 0
 	}
@@ -263,7 +263,7 @@ func (j *judge) minutesEarly(leave *Leave, s stay) Minute {
 // from 09:00 to 10:00, a check-out at 09:05 is early only from 10:00 on.
 //
 // This is no part of judge.mark, because whether a claim is harmless must not depend on when it is read.
-func (j *judge) awaitReturn(i int, m Mark) Mark {
+func (j *evaluator) awaitReturn(i int, m Mark) Mark {
 	isRunning := func(x excusal) bool {
 		now := j.minute(j.asOf)
 		return x.Reason == Permit && x.hours.from <= now && now < x.hours.until && x.hours.until < j.today[i].End
@@ -275,4 +275,4 @@ func (j *judge) awaitReturn(i int, m Mark) Mark {
 }
 
 // leave returns the leave in the session j.today[i]. Unlike in most methods, i is not an index into j.near.
-func (j *judge) leave(i int) Leave { return j.Leave(DatedSession{j.day, uint8(i + 1), j.today[i]}) }
+func (j *evaluator) leave(i int) Leave { return j.Leave(DatedSession{j.day, uint8(i + 1), j.today[i]}) }

@@ -85,7 +85,7 @@ func (o Observation) IsTick() bool { return o.Saw.IsAttending() }
 func (o Observation) IsOfRoll() bool { return o.GroupID != 0 && o.LessonID == 0 }
 
 // IsOwn reports whether the observation is about the teacher who saved the roll call or lesson; see
-// [JudgeInput.AtWork].
+// [EvalInput.AtWork].
 func (o Observation) IsOwn() bool { return o.GroupID == 0 }
 
 var observationDescriptor = descriptor{
@@ -148,7 +148,7 @@ type Observed struct {
 
 	// DoubtedAt is the time at which a backup was restored, if that happened after the observation and lost a part of
 	// the session's data; otherwise it is 0. The pupil may then have arrived in the lost time; see [Absence.DoubtedAt].
-	// The field is set only in a [JudgeInput], and only for an observation that can state an absence.
+	// The field is set only in a [EvalInput], and only for an observation that can state an absence.
 	DoubtedAt Millis
 }
 

@@ -1,15 +1,15 @@
 package attendance
 
 // Most days of a report are alike: a single daytime session, a check-in on time, and no exception. This file recognizes
-// those days, so that JudgeDays applies the full rules only to the others. It adds no rule of its own:
-// TestJudgeDaysEqualsJudgeOnOrdinaryDays compares the results.
+// those days, so that EvaluateDays applies the full rules only to the others. It adds no rule of its own:
+// TestEvaluateDaysEqualsEvaluateOnOrdinaryDays compares the results.
 //
 // A session is a block of school hours with one arrival, such as a morning. A note is an entry for leave, a correction
 // is a change by staff, and a claim is an offline check-in from a phone.
 
 // ordinaryArrivals returns the time of the first arrival on each day of p. The time is 0 if there is no arrival, or if
 // a note, a correction, a claim or a night session could affect the day.
-func (f *JudgeInput) ordinaryArrivals(p DayRange) []Millis {
+func (f *EvalInput) ordinaryArrivals(p DayRange) []Millis {
 	first := make([]Millis, p.Len())
 	if f.HasNights() {
 		return first
@@ -49,7 +49,7 @@ func (f *JudgeInput) ordinaryArrivals(p DayRange) []Millis {
 
 // isOnTime reports whether a result of ordinaryArrivals proves the code Present. With school from 07:00 and a tolerance
 // of 10 minutes, an arrival before 07:11 does, regardless of departures and roll calls.
-func (f *JudgeInput) isOnTime(day Day, sessions []Hours, arrival Millis) bool {
+func (f *EvalInput) isOnTime(day Day, sessions []Hours, arrival Millis) bool {
 	if arrival == 0 || len(sessions) != 1 {
 		return false
 	}

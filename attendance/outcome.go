@@ -62,7 +62,7 @@ const (
 	NoPromotion     Reason = 24 // the group has no promotion to undo
 	ActiveUser      Reason = 25 // EraseUser needs a deactivated user
 	ErasedUser      Reason = 26 // an erased user cannot be changed
-	OfflineClaim    Reason = 27 // review: a [Claim]; see [JudgeInput.NeedsPerson]
+	OfflineClaim    Reason = 27 // review: a [Claim]; see [EvalInput.NeedsPerson]
 	UnknownFact     Reason = 28
 	FactChanged     Reason = 29 // another command has changed the fact or item first
 	UnknownSchedule Reason = 30
@@ -73,8 +73,8 @@ const (
 	ClaimExpired    Reason = 35 // rejected: see [Params.ClaimExpired]
 	ClaimExists     Reason = 36 // rejected: those school hours have an undecided claim of that kind
 	RevokedToken    Reason = 37 // the API token of the command is not valid
-	NeedsSession    Reason = 38 // an API token cannot make this change
-	SessionEnded    Reason = 39 // the [Sender] is deactivated or signed out
+	NeedsSignIn     Reason = 38 // an API token cannot make this change
+	SignInEnded     Reason = 39 // the [Sender] is deactivated or signed out
 	RoleChanged     Reason = 40 // the [Sender] has another role
 	LessonExists    Reason = 41 // overlaps a lesson of the same teacher and group; Outcome.ID is that lesson
 	PhotoExists     Reason = 42 // the note already has a photo
@@ -87,7 +87,7 @@ const (
 // IsRevocation reports whether the command was refused because its sender's permissions ended after a node had
 // authorized it.
 func (r Reason) IsRevocation() bool {
-	return r == RevokedToken || r == SessionEnded || r == RoleChanged
+	return r == RevokedToken || r == SignInEnded || r == RoleChanged
 }
 
 // String returns the name used in the API.
@@ -104,7 +104,7 @@ var reasonNames = map[Reason]string{
 	ActiveUser: "active_user", ErasedUser: "erased_user", OfflineClaim: "offline_claim", UnknownFact: "unknown_fact",
 	FactChanged: "fact_changed", UnknownSchedule: "unknown_schedule", ScheduleInUse: "schedule_in_use", OwnCase: "own_case",
 	UnknownCard: "unknown_card", OtherGroup: "other_group", ClaimExpired: "claim_expired", ClaimExists: "claim_exists",
-	RevokedToken: "revoked_token", NeedsSession: "needs_session", SessionEnded: "session_ended",
+	RevokedToken: "revoked_token", NeedsSignIn: "needs_session", SignInEnded: "session_ended",
 	RoleChanged: "role_changed", LessonExists: "lesson_exists", PhotoExists: "photo_exists",
 	PhotoTooLate: "photo_too_late", TooManyPhotos: "too_many_photos", PhotosFull: "photos_full", Reversal: "reversal",
 }

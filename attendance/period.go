@@ -3,13 +3,13 @@ package attendance
 import "slices"
 
 // A report needs a person's attendance on many days, such as a whole semester. This file computes the same results as
-// [Judge] does for a single day, but faster.
+// [Evaluate] does for a single day, but faster.
 //
-// A session is a block of school hours with one arrival, such as a morning. [Letters] holds the attendance codes, such
+// A session is a block of school hours with one arrival, such as a morning. [DayCodes] holds the attendance codes, such
 // as Present, of a day's sessions. A turnout counts how many members of a group checked in, which shows whether the
 // gate worked. Facts are the entered data, such as schedules and leave notes.
 
-// timetable caches the results of [JudgeInput.Sessions] for consecutive days.
+// timetable caches the results of [EvalInput.Sessions] for consecutive days.
 type timetable struct {
 	since Day
 	days  [][]Hours
@@ -23,14 +23,14 @@ func (t *timetable) on(day Day) ([]Hours, bool) {
 	return t.days[day-t.since], true
 }
 
-// daysPerBatch is the number of days that JudgeDays evaluates with one selection of facts.
+// daysPerBatch is the number of days that EvaluateDays evaluates with one selection of facts.
 const daysPerBatch = 14
 
-// JudgeDays returns the attendance codes and the [JudgeInput.OwnTurnouts] for each day in p. For a semester, it is
-// several times faster than calling [Judge] for each day, because it computes each day's sessions once, and examines
+// EvaluateDays returns the attendance codes and the [EvalInput.OwnTurnouts] for each day in p. For a semester, it is
+// several times faster than calling [Evaluate] for each day, because it computes each day's sessions once, and examines
 // only the facts near that day.
-func JudgeDays(f JudgeInput, p DayRange, asOf Millis) ([]Letters, []OwnTurnouts) {
-	letters, turnouts := make([]Letters, p.Len()), make([]OwnTurnouts, p.Len())
+func EvaluateDays(f EvalInput, p DayRange, asOf Millis) ([]DayCodes, []OwnTurnouts) {
+	codes, turnouts := make([]DayCodes, p.Len()), make([]OwnTurnouts, p.Len())
 	// near is a copy of f that holds only the data for the current batch. Its buffers are reused. The cache of sessions
 	// also holds the day before and the day after the batch.
 	near, known := f, timetable{days: make([][]Hours, 0, min(p.Len(), daysPerBatch)+2)}
@@ -47,21 +47,21 @@ func JudgeDays(f JudgeInput, p DayRange, asOf Millis) ([]Letters, []OwnTurnouts)
 			i, sessions := day-p.Since, near.Sessions(day)
 			switch {
 			case len(sessions) == 0:
-				letters[i][0] = NoSchool
+				codes[i][0] = NoSchool
 			case near.isOnTime(day, sessions, arrivals[i]):
 				// This is the common case, which needs none of the other rules.
-				letters[i][0] = Present
+				codes[i][0] = Present
 				turnouts[i][0] = Turnout{Session: 1, AbsentFrom: sessions[0].AbsentFrom, Members: 1, CheckedIn: 1}
 			default:
-				letters[i], turnouts[i] = near.letters(day, asOf)
+				codes[i], turnouts[i] = near.codes(day, asOf)
 			}
 		}
 	}
-	return letters, turnouts
+	return codes, turnouts
 }
 
 // daysAsMember returns the days on which the person is a member of any group.
-func (f *JudgeInput) daysAsMember() DaySet {
+func (f *EvalInput) daysAsMember() DaySet {
 	var all []DayRange
 	for _, days := range f.Groups {
 		if len(f.Groups) == 1 {
@@ -72,12 +72,12 @@ func (f *JudgeInput) daysAsMember() DaySet {
 	return merge(all)
 }
 
-// letters returns a member's attendance codes on a school day, and the turnouts to which the member counts.
-func (f *JudgeInput) letters(day Day, asOf Millis) (l Letters, own OwnTurnouts) {
+// codes returns a member's attendance codes on a school day, and the turnouts to which the member counts.
+func (f *EvalInput) codes(day Day, asOf Millis) (l DayCodes, own OwnTurnouts) {
 	var near [maxNear]session
 	var records [usualSteps]Sighting
 	var buffer [usualSteps]step
-	j := newJudge(f, day, asOf, near[:0])
+	j := newEvaluator(f, day, asOf, near[:0])
 	seen, _ := j.admitClaims(records[:0])
 	steps := j.sequence(seen, buffer[:0])
 	for i := range j.today {
@@ -93,7 +93,7 @@ func (f *JudgeInput) letters(day Day, asOf Millis) (l Letters, own OwnTurnouts) 
 
 // selectFrom fills f with only those facts, records and observations of all that can affect days, and caches the
 // sessions of those days.
-func (f *JudgeInput) selectFrom(all *JudgeInput, days DayRange) {
+func (f *EvalInput) selectFrom(all *EvalInput, days DayRange) {
 	adjacent := days.Widen(1)
 	f.Entered = f.Entered[:0]
 	for i := range all.Entered {
@@ -116,7 +116,7 @@ func (f *JudgeInput) selectFrom(all *JudgeInput, days DayRange) {
 }
 
 // fillTimetable replaces f.known with the sessions of some days.
-func (f *JudgeInput) fillTimetable(days DayRange) {
+func (f *EvalInput) fillTimetable(days DayRange) {
 	f.known.since, f.known.days = days.Since, f.known.days[:0]
 	version, isSteady := f.Version(days.Since), f.keepsVersion(days)
 	for day := days.Since; day < days.Until; day++ {
@@ -133,7 +133,7 @@ func (f *JudgeInput) fillTimetable(days DayRange) {
 
 // keepsVersion reports whether one version of a schedule is certain to apply on all of days: no membership, group kind,
 // assignment or version begins or ends within them.
-func (f *JudgeInput) keepsVersion(days DayRange) bool {
+func (f *EvalInput) keepsVersion(days DayRange) bool {
 	isInside := func(day Day) bool { return days.Since < day && day < days.Until }
 	beginsOrEnds := func(p DayRange) bool { return isInside(p.Since) || isInside(p.Until) }
 	for group, member := range f.Groups {

@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-func TestJudgeDaysEqualsJudge(t *testing.T) {
+func TestEvaluateDaysEqualsEvaluate(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		f, _ := anyPupil(t)
 		near := func(name string) Day { return storyDay + Day(rapid.IntRange(-3, 3).Draw(t, name)) }
@@ -26,28 +26,28 @@ func TestJudgeDaysEqualsJudge(t *testing.T) {
 
 		// The first stretch ends on any of the days with facts.
 		since := near("end of the stretch") - daysPerBatch
-		letters, turnouts := JudgeDays(f, DayRange{since, since + daysPerBatch + 5}, now)
-		for i, got := range letters {
+		codes, turnouts := EvaluateDays(f, DayRange{since, since + daysPerBatch + 5}, now)
+		for i, got := range codes {
 			if want := f.OwnTurnouts(since + Day(i)); turnouts[i] != want {
 				t.Fatalf("%s has %v, want %v", since+Day(i), turnouts[i], want)
 			}
-			if want := Judge(f, since+Day(i), now).Letters(); got != want {
+			if want := Evaluate(f, since+Day(i), now).Codes(); got != want {
 				t.Fatalf("%s has %v, want %v", since+Day(i), got, want)
 			}
 		}
 	})
 }
 
-func TestJudgeDaysEqualsJudgeOnOrdinaryDays(t *testing.T) {
+func TestEvaluateDaysEqualsEvaluateOnOrdinaryDays(t *testing.T) {
 	days := DayRange{storyDay - 3, storyDay + 2*daysPerBatch}
-	pupils := rapid.Custom(func(t *rapid.T) JudgeInput { return anyOrdinaryPupil(t, days) })
-	rapid.Check(t, func(t *rapid.T) { compareWithJudge(t, pupils.Draw(t, "pupil"), days) })
+	pupils := rapid.Custom(func(t *rapid.T) EvalInput { return anyOrdinaryPupil(t, days) })
+	rapid.Check(t, func(t *rapid.T) { compareWithEvaluate(t, pupils.Draw(t, "pupil"), days) })
 
 	// A few random cases may all miss the shortcut, so fixed examples show that the generator reaches it.
 	const examples = 40
 	reached := 0
 	for seed := range examples {
-		if compareWithJudge(t, pupils.Example(seed), days) > 0 {
+		if compareWithEvaluate(t, pupils.Example(seed), days) > 0 {
 			reached++
 		}
 	}
@@ -56,15 +56,16 @@ func TestJudgeDaysEqualsJudgeOnOrdinaryDays(t *testing.T) {
 	}
 }
 
-// compareWithJudge fails unless JudgeDays agrees with Judge on each day. It returns how many days took the shortcut.
-func compareWithJudge(t rapid.TB, f JudgeInput, days DayRange) (shortcuts int) {
+// compareWithEvaluate fails unless EvaluateDays agrees with Judge on each day. It returns how many days took the
+// shortcut.
+func compareWithEvaluate(t rapid.TB, f EvalInput, days DayRange) (shortcuts int) {
 	t.Helper()
 	now := f.Zone.Start(days.Until - 2)
-	letters, turnouts := JudgeDays(f, days, now)
+	codes, turnouts := EvaluateDays(f, days, now)
 	for i, arrival := range f.ordinaryArrivals(days) {
 		day := days.Since + Day(i)
-		if want := Judge(f, day, now).Letters(); letters[i] != want || turnouts[i] != f.OwnTurnouts(day) {
-			t.Fatalf("%s has %v and %v, want %v and %v", day, letters[i], turnouts[i], want, f.OwnTurnouts(day))
+		if want := Evaluate(f, day, now).Codes(); codes[i] != want || turnouts[i] != f.OwnTurnouts(day) {
+			t.Fatalf("%s has %v and %v, want %v and %v", day, codes[i], turnouts[i], want, f.OwnTurnouts(day))
 		}
 		if f.isOnTime(day, f.Sessions(day), arrival) {
 			shortcuts++
@@ -73,10 +74,10 @@ func compareWithJudge(t rapid.TB, f JudgeInput, days DayRange) (shortcuts int) {
 	return shortcuts
 }
 
-// anyOrdinaryPupil returns a pupil with few exceptions, so that JudgeDays takes its shortcut on many days, and beside
-// each kind of exception.
-func anyOrdinaryPupil(t *rapid.T, days DayRange) JudgeInput {
-	f := JudgeInput{Zone: DefaultParams().Zone, Groups: map[uint64]DaySet{ownClass: {Always()}}}
+// anyOrdinaryPupil returns a pupil with few exceptions, so that EvaluateDays takes its shortcut on many days, and
+// beside each kind of exception.
+func anyOrdinaryPupil(t *rapid.T, days DayRange) EvalInput {
+	f := EvalInput{Zone: DefaultParams().Zone, Groups: map[uint64]DaySet{ownClass: {Always()}}}
 	if rapid.Bool().Draw(t, "other schedules") { // These usually rule out the shortcut.
 		f, _ = anyPupil(t)
 	}
@@ -99,7 +100,7 @@ func anyOrdinaryPupil(t *rapid.T, days DayRange) JudgeInput {
 }
 
 // addException adds at most one fact, claim or observation that may change a day.
-func addException(t *rapid.T, f *JudgeInput, day Day, minute Minute) {
+func addException(t *rapid.T, f *EvalInput, day Day, minute Minute) {
 	at, last := f.Zone.At(day, minute), f.Records[len(f.Records)-1]
 	note := Note{Dates: Dates{day, day}, Code: Sick, State: Approved}
 	switch rapid.IntRange(0, 20).Draw(t, "exception") {

@@ -212,7 +212,7 @@ func (u User) Erase(now Millis) User {
 		now = u.UpdatedAt
 	}
 	return User{
-		ID: u.ID, Name: fmt.Sprintf("#%d", u.ID), Role: u.Role, Erased: true, SessionEpoch: u.SessionEpoch + 1,
+		ID: u.ID, Name: fmt.Sprintf("#%d", u.ID), Role: u.Role, Erased: true, SignInEpoch: u.SignInEpoch + 1,
 		Removed: u.Removed, CreatedAt: u.CreatedAt, UpdatedAt: now,
 	}
 }

@@ -77,7 +77,7 @@ type Photo struct {
 
 	// The following fields are zero once the image is gone.
 	Sender    Principal
-	Session   SessionID // the login session, which distinguishes the guardians of a pupil; 0 for a user
+	SignIn    SignInID // the login session, which distinguishes the guardians of a pupil; 0 for a user
 	Size      uint32
 	Sum       Hash // SHA-256 of the image
 	AddedOn   Day
@@ -88,7 +88,7 @@ type Photo struct {
 func (p *Photo) Fields() []any {
 	return []any{
 		&p.NoteID, &p.UserID, (*uint8)(&p.State), &p.Uploads, (*int32)(&p.DeleteOn), (*uint8)(&p.Sender.Kind),
-		&p.Sender.ID, (*uint64)(&p.Session), &p.Size, p.Sum[:], (*int32)(&p.AddedOn), (*int32)(&p.DecidedOn),
+		&p.Sender.ID, (*uint64)(&p.SignIn), &p.Size, p.Sum[:], (*int32)(&p.AddedOn), (*int32)(&p.DecidedOn),
 	}
 }
 
@@ -102,7 +102,7 @@ func (p Photo) IsExpired(today Day) bool { return p.State == PhotoStored && p.De
 // IsFrom reports whether a principal has sent the photo. The guardians of a pupil share a principal, so their session
 // must match, too.
 func (p Photo) IsFrom(principal Principal, s Sender) bool {
-	return p.Sender == principal && (principal.Kind != GuardianPrincipal || p.Session == s.Session)
+	return p.Sender == principal && (principal.Kind != GuardianPrincipal || p.SignIn == s.SignIn)
 }
 
 // Expiry returns the day on which the image is deleted, given the current version of its note.

@@ -44,10 +44,10 @@ func (p Presence) IsAwaited() bool { return p.Exit.Due != 0 }
 //
 // The evacuation list relies on the result, so uncertain cases count as at school. These include an undecided claim,
 // and an arrival at 19:00 that affects no attendance code.
-func (f *JudgeInput) Presence(day Day, now Millis) Presence {
+func (f *EvalInput) Presence(day Day, now Millis) Presence {
 	var near [maxNear]session
 	open := f.reopened(day)
-	j := newJudge(open, day, now, near[:0])
+	j := newEvaluator(open, day, now, near[:0])
 	at := j.minute(now)
 	// Ignore the corrected times that are still to come.
 	for i := range j.near {
@@ -121,7 +121,7 @@ func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 //
 // An arrival for another session holds until session i starts. A pupil who came at 07:55 and is marked absent for an
 // afternoon from 13:00 is at school at 12:00, and may have left at 13:30.
-func (j *judge) presenceByCode(p Presence, i int, last step, came sessionSet) Presence {
+func (j *evaluator) presenceByCode(p Presence, i int, last step, came sessionSet) Presence {
 	s := &j.near[i]
 	switch code := s.fix.Code; {
 	case code.IsAttending():
@@ -140,7 +140,7 @@ func (j *judge) presenceByCode(p Presence, i int, last step, came sessionSet) Pr
 //
 // Leave that is no exit does not record a departure. A pupil who came at 06:55 and has such leave from 09:00 to 10:00
 // may have left during that hour, unless she arrives again. The start and the end of any note lower p.NextChange.
-func (j *judge) presenceByLeave(p Presence, i int, last step) Presence {
+func (j *evaluator) presenceByLeave(p Presence, i int, last step) Presence {
 	s := j.dated(i)
 	for _, fact := range j.Entered {
 		n, ok := fact.Content.(Note)
@@ -181,7 +181,7 @@ func (p *Presence) changeAt(t Millis) { p.NextChange = min(cmp.Or(p.NextChange, 
 //
 // The person is away from the start of the exit until an arrival or a present mark. Being sent home proves that the
 // person had come, but a pass may have been issued in advance.
-func (j *judge) presenceByExit(p Presence, e exit, steps []step, ticked, last step) Presence {
+func (j *evaluator) presenceByExit(p Presence, e exit, steps []step, ticked, last step) Presence {
 	p.HasCome = p.HasCome || e.Reason == SentHome
 	isReturn := func(x step) bool { return x.Kind == In && e.precedes(x.Sighting) }
 	if !p.HasCome || isReturn(last) {
@@ -220,7 +220,7 @@ const leavingTime Millis = 30 * 60_000
 //   - follows another departure
 //   - is so late that the person may have left without a scan: after leavingTime, or in the second half of a pass
 //   - the gate has announced as an arrival
-func (j *judge) mayBeReturn(e exit, steps []step) bool {
+func (j *evaluator) mayBeReturn(e exit, steps []step) bool {
 	x := steps[len(steps)-1].Sighting
 	isLate := x.At > e.From+leavingTime || (e.Due != 0 && !e.isWayOut(x.At))
 	wasArrival := !slices.Contains(j.Records, x)
@@ -240,8 +240,8 @@ func leavesAgain(steps []step) bool {
 // CheckIns returns the check-ins and claims that count for a session, in order. number counts from 1. The result leaves
 // out the check-ins that a correction discards or replaces: of arrivals at 07:50 and 10:00, only 10:00 remains once the
 // arrival is corrected to 08:30. A day without school has one session here.
-func (f *JudgeInput) CheckIns(day Day, number uint8) (all []Sighting) {
-	j := newJudge(f, day, 0, nil)
+func (f *EvalInput) CheckIns(day Day, number uint8) (all []Sighting) {
+	j := newEvaluator(f, day, 0, nil)
 	steps := j.sequence(j.withClaims(), nil)
 	if len(j.today) == 0 {
 		// There is no school, so make up one session that holds the day's check-ins.

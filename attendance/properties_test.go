@@ -23,13 +23,13 @@ func anySessions(t *rapid.T) []Hours {
 	return []Hours{first, NewHours(second, second+3*60)}
 }
 
-func (f *JudgeInput) enter(c Content) uint64 {
+func (f *EvalInput) enter(c Content) uint64 {
 	id := uint64(len(f.Entered) + 1)
 	f.Entered = append(slices.Clip(f.Entered), Fact{ID: id, Seq: id, Content: c})
 	return id
 }
 
-func (f *JudgeInput) assignDaily(sessions []Hours, a Assignment) {
+func (f *EvalInput) assignDaily(sessions []Hours, a Assignment) {
 	week := Week(slices.Repeat([][]Hours{sessions}, 7))
 	a.ScheduleID = f.enter(Schedule{Versions: []Version{{Since: 1, Week: week}}})
 	f.enter(a)
@@ -37,8 +37,8 @@ func (f *JudgeInput) assignDaily(sessions []Hours, a Assignment) {
 
 // anyPupil returns a member of a class and a club around storyDay, with any check-ins and notes, and the hours of the
 // class. The site and the club have hours of their own.
-func anyPupil(t *rapid.T) (JudgeInput, []Hours) {
-	f := JudgeInput{
+func anyPupil(t *rapid.T) (EvalInput, []Hours) {
+	f := EvalInput{
 		Zone: DefaultParams().Zone, Departments: []uint64{ownClub},
 		Groups: map[uint64]DaySet{ownClass: {Always()}, ownClub: {Always()}},
 	}
@@ -67,7 +67,7 @@ func TestWhoArrivesInTheirHoursIsNeverAbsent(t *testing.T) {
 		arrival := rapid.Int32Range(int32(own[session].Start), int32(max(until, own[session].Start))).Draw(t, "arrival")
 		f.Records = append(f.Records, Sighting{Kind: In, At: f.Zone.At(storyDay, Minute(arrival))})
 
-		code := Judge(f, storyDay, MaxMillis).Marks[session].Code
+		code := Evaluate(f, storyDay, MaxMillis).Marks[session].Code
 		isVisit := code == Sick && 2*Minute(arrival) >= own[session].Start+own[session].End
 		if !code.IsAttending() && !isVisit {
 			t.Fatalf("an arrival at %s in %v gives %s", Minute(arrival), own, told(f, storyDay))
@@ -79,7 +79,7 @@ func TestFactsAboutOthersOrOtherDaysChangeNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		f, _ := anyPupil(t)
 		now := f.Zone.At(storyDay, Minute(rapid.IntRange(0, 2*24*60).Draw(t, "now")))
-		before := Judge(f, storyDay, now)
+		before := Evaluate(f, storyDay, now)
 
 		// The days next to it share its nights.
 		far := storyDay + rapid.SampledFrom([]Day{-7, -3, 3, 7}).Draw(t, "day")
@@ -95,7 +95,7 @@ func TestFactsAboutOthersOrOtherDaysChangeNothing(t *testing.T) {
 		f.enter(SpecialDay{Dates: today, Groups: []uint64{ownClub}, ClassWeek: KeepClass})
 		f.assignDaily(anySessions(t), Assignment{GroupID: otherClass, DayRange: Always()})
 
-		if after := Judge(f, storyDay, now); !reflect.DeepEqual(before, after) {
+		if after := Evaluate(f, storyDay, now); !reflect.DeepEqual(before, after) {
 			t.Fatalf("before %+v\n after %+v", before, after)
 		}
 	})
@@ -127,8 +127,8 @@ func anyMinuteOfTheDay(t *rapid.T) Minute {
 }
 
 // anyDayAtSchool returns a pupil with one or two sessions by day, and any check-ins and leave.
-func anyDayAtSchool(t *rapid.T) JudgeInput {
-	f := JudgeInput{Zone: DefaultParams().Zone, Groups: map[uint64]DaySet{ownClass: {Always()}}}
+func anyDayAtSchool(t *rapid.T) EvalInput {
+	f := EvalInput{Zone: DefaultParams().Zone, Groups: map[uint64]DaySet{ownClass: {Always()}}}
 	f.assignDaily(
 		rapid.SampledFrom([][]Hours{oneSession, twoSessions}).Draw(t, "hours"), Assignment{DayRange: Always()},
 	)
@@ -152,13 +152,13 @@ var worth = map[Code]int{Absent: 0, Late: 1, Sick: 2, Excused: 2, OnDuty: 3, Pre
 func TestEvidenceOfBeingAtSchoolNeverMakesACodeWorse(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		f := anyDayAtSchool(t)
-		before := Judge(f, storyDay, MaxMillis).Marks
+		before := Evaluate(f, storyDay, MaxMillis).Marks
 		if slices.ContainsFunc(f.Records, func(x Sighting) bool { return x.Kind == Out }) {
 			before = before[:1]
 		}
 
 		f.Records = append(f.Records, Sighting{Kind: In, At: f.Zone.At(storyDay, anyMinuteOfTheDay(t))})
-		after := Judge(f, storyDay, MaxMillis).Marks
+		after := Evaluate(f, storyDay, MaxMillis).Marks
 		for i, was := range before {
 			if is := after[i]; worth[is.Code] < worth[was.Code] || (was.Code != Absent && is.Late > was.Late) {
 				t.Fatalf("session %d was %+v, and is %+v", i+1, was, is)
@@ -170,9 +170,9 @@ func TestEvidenceOfBeingAtSchoolNeverMakesACodeWorse(t *testing.T) {
 func TestComingIsNeverWorseThanStayingAwayWithLeave(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		f := anyDayAtSchool(t)
-		came := Judge(f, storyDay, MaxMillis).Marks
+		came := Evaluate(f, storyDay, MaxMillis).Marks
 		f.Records = nil
-		for i, away := range Judge(f, storyDay, MaxMillis).Marks {
+		for i, away := range Evaluate(f, storyDay, MaxMillis).Marks {
 			m := came[i]
 			isWorse := worth[m.Code] < worth[away.Code] || m.Late+m.LeftEarly != 0 || m.Flags&NoCheckOut != 0
 			if away.Code != Absent && isWorse {
@@ -185,9 +185,9 @@ func TestComingIsNeverWorseThanStayingAwayWithLeave(t *testing.T) {
 func TestApprovingLeaveAddsNoMinutesAndNoAbsence(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		f := anyDayAtSchool(t)
-		before := Judge(f, storyDay, MaxMillis).Marks
+		before := Evaluate(f, storyDay, MaxMillis).Marks
 		f.enter(anyLeave(t))
-		for i, is := range Judge(f, storyDay, MaxMillis).Marks {
+		for i, is := range Evaluate(f, storyDay, MaxMillis).Marks {
 			was := before[i]
 			isWorse := worth[is.Code] < min(worth[was.Code], worth[Sick])
 			if isWorse || is.Late > was.Late || is.LeftEarly > was.LeftEarly {

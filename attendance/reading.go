@@ -13,7 +13,7 @@ import "slices"
 
 // reading contains the check-ins around a day, as interpreted for the hours worked.
 type reading struct {
-	judge
+	evaluator
 	stored []Sighting // the check-ins that count, with their stored directions
 	steps  []step     // the same in order, with inferred directions and corrections
 	taken  []Sighting // check-ins that count for the previous day
@@ -21,7 +21,7 @@ type reading struct {
 }
 
 // readDay returns the reading of a day. For a day without school, it makes up one session; see asSession.
-func readDay(f *JudgeInput, day Day, asOf Millis) reading {
+func readDay(f *EvalInput, day Day, asOf Millis) reading {
 	before := readSteps(f, day-1, asOf)
 	r := readSteps(f, day, asOf)
 	r.taken = before.lines()
@@ -36,7 +36,7 @@ func readDay(f *JudgeInput, day Day, asOf Millis) reading {
 	}
 
 	if len(r.today) == 0 {
-		r.judge = r.asSession(own)
+		r.evaluator = r.asSession(own)
 		r.steps = r.sequence(own, nil)
 		r.rereadDepartures(r.steps)
 	}
@@ -45,8 +45,8 @@ func readDay(f *JudgeInput, day Day, asOf Millis) reading {
 }
 
 // readSteps returns a reading with the steps around a day, in which arrivals that end a stay have become departures.
-func readSteps(f *JudgeInput, day Day, asOf Millis) reading {
-	r := reading{judge: newJudge(f, day, asOf, nil)}
+func readSteps(f *EvalInput, day Day, asOf Millis) reading {
+	r := reading{evaluator: newEvaluator(f, day, asOf, nil)}
 	r.reach.Since = min(r.reach.Since, day-1)
 
 	var waiting []Claim

@@ -75,14 +75,14 @@ func (m Mark) IsUnconfirmed() bool {
 
 // isConfirmed reports whether other evidence supports the arrival for session i, which has the remoteness r. Such
 // evidence is a corrected code, a check-in that refutes r, or a teacher's present or late mark.
-func (j *judge) isConfirmed(i int, r Remoteness, steps []step) bool {
+func (j *evaluator) isConfirmed(i int, r Remoteness, steps []step) bool {
 	isAtSchool := func(x step) bool { return x.of.has(i) && x.Refutes(r) }
 	return j.near[i].fix.Code != 0 || slices.ContainsFunc(steps, isAtSchool) ||
 		slices.ContainsFunc(j.observed(i), Observed.IsTick)
 }
 
 // RemoteCheckIns returns the records and claims that may have been made away from school.
-func (f *JudgeInput) RemoteCheckIns() (all []Sighting) {
+func (f *EvalInput) RemoteCheckIns() (all []Sighting) {
 	for _, x := range f.Records {
 		if x.Remoteness != 0 {
 			all = append(all, x)
@@ -98,7 +98,7 @@ func (f *JudgeInput) RemoteCheckIns() (all []Sighting) {
 
 // WithoutRemote returns a copy of f without the remote check-ins of the given kinds. It also removes an arrival that
 // follows a remote arrival on the same day without refuting it; see [Sighting.Refutes].
-func (f *JudgeInput) WithoutRemote(kinds ...Kind) JudgeInput {
+func (f *EvalInput) WithoutRemote(kinds ...Kind) EvalInput {
 	rest, remote := *f, f.RemoteCheckIns()
 	if len(remote) == 0 {
 		return rest

@@ -22,7 +22,7 @@ func (b RemoveUser) wire() message { return &pb.RemoveUser{UserId: b.UserID} }
 func (u User) Remove(now Millis) User {
 	u.Removed, u.Active = true, false
 	u.LastDay, u.HeldLastDay = 0, 0
-	u.SessionEpoch++
+	u.SignInEpoch++
 	u.UpdatedAt = now
 	return u
 }

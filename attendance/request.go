@@ -69,7 +69,7 @@ func (n Note) checkRest() error {
 //
 // A note from before an open request does not count: a guardian who sends a doctor's letter for a day that is already
 // excused still needs a teacher to look at it.
-func (f *JudgeInput) Recorded(request Fact, day Day, session uint8) Code {
+func (f *EvalInput) Recorded(request Fact, day Day, session uint8) Code {
 	n, _ := request.Content.(Note)
 	asked, ok := f.NoteOn(n, day, session)
 	if !ok {

@@ -59,7 +59,7 @@ func TestRequestIsRecordedOnlyByLeaveThatAnswersIt(t *testing.T) {
 		"older note, after refusal": {Refused, Fact{4, 40, note(Sick, Approved)}, Sick},
 		"correction":                {Requested, Fact{1, 60, Correction{Day: day, Session: 1, Code: Sick}}, Sick},
 	} {
-		f := JudgeInput{Entered: []Fact{tt.other}}
+		f := EvalInput{Entered: []Fact{tt.other}}
 		if got := f.Recorded(Fact{5, 50, note(Sick, tt.state)}, day, 1); got != tt.want {
 			t.Errorf("%s: recorded as %v, want %v", name, got, tt.want)
 		}

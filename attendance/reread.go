@@ -20,7 +20,7 @@ const MinStay Minute = 60
 //
 // For example, after an arrival at 06:55, a second "arrival" at 13:40 counts as the departure once the session has
 // ended at 14:15. A second arrival at 07:30 is only a repeated scan.
-func (j *judge) rereadDepartures(steps []step) {
+func (j *evaluator) rereadDepartures(steps []step) {
 	var came step // the arrival for the open stay; zero for none
 	var changed bool
 	for k, x := range steps {
@@ -44,7 +44,7 @@ func (j *judge) rereadDepartures(steps []step) {
 }
 
 // endsStay reports whether step k, an arrival, is the end of the stay that began with came.
-func (j *judge) endsStay(came step, steps []step, k int) bool {
+func (j *evaluator) endsStay(came step, steps []step, k int) bool {
 	x := steps[k]
 	// No stay is open, or the direction of x is certain: staff entered it, or a teacher saved a roll call then.
 	if came.of == 0 || x.corrected != 0 || j.isRollArrival(x.Sighting) {
@@ -80,7 +80,7 @@ func (j *judge) endsStay(came step, steps []step, k int) bool {
 //
 // Take sessions from 08:00 to 12:00 and from 13:00 to 17:00, and an arrival at 07:55. A step at 12:05 would end the
 // morning, which is still open, and whose end is nearer than the next start. A step at 16:00 would end both sessions.
-func (j *judge) sessionEndedBy(i int, before, x step) int {
+func (j *evaluator) sessionEndedBy(i int, before, x step) int {
 	s := &j.near[i]
 	switch {
 	case x.of.last() == i:
@@ -146,7 +146,7 @@ func checkInsOfDayOff(steps []step) (lines []Sighting) {
 
 // asSession returns a judge with a single session that holds the check-ins of a day without school, so that the rules
 // and the corrections of a session apply to them. The session lasts from midnight to the last arrival.
-func (j *judge) asSession(lines []Sighting) judge {
+func (j *evaluator) asSession(lines []Sighting) evaluator {
 	s := session{fix: j.Corrections(j.day, 1)}
 	s.End = max(0, s.fix.in.At)
 	for _, x := range lines {
@@ -156,5 +156,5 @@ func (j *judge) asSession(lines []Sighting) judge {
 	}
 	s.Closes = LastDeparture(s.End) - s.End
 
-	return judge{JudgeInput: j.JudgeInput, day: j.day, asOf: j.asOf, today: []Hours{s.Hours}, near: []session{s}}
+	return evaluator{EvalInput: j.EvalInput, day: j.day, asOf: j.asOf, today: []Hours{s.Hours}, near: []session{s}}
 }

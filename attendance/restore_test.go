@@ -81,7 +81,7 @@ func TestRestoreAffectsEveryoneFromTheDayOfItsBackup(t *testing.T) {
 	for _, action := range []string{RestoredAction, RecoveredAction} {
 		e := Event{Type: AuditNoted, At: MillisOf(restoreTime), Detail: AuditNote{Action: action}}
 		x, day := e.Effect(zone), UTCDay(e.At)
-		if !x.Everyone || !x.Letters || !x.Days.Has(day) || !x.Days.Has(day+3) || x.Days.Has(day-2) {
+		if !x.Everyone || !x.Codes || !x.Days.Has(day) || !x.Days.Has(day+3) || x.Days.Has(day-2) {
 			t.Errorf("%s: %+v", action, x)
 		}
 	}

@@ -1,8 +1,8 @@
 package attendance
 
-// This file defines the results of [Judge], which computes one person's attendance on one day. A day has up to two
+// This file defines the results of [Evaluate], which computes one person's attendance on one day. A day has up to two
 // sessions, such as a morning and an afternoon. Each session gets a [Mark], such as "late by 20 minutes, and left
-// early", and the day's marks form a [Verdict].
+// early", and the day's marks form a [DayResult].
 
 // Code is a person's attendance code for one session. The values are append-only.
 type Code uint8
@@ -19,7 +19,7 @@ const (
 	NoSchool Code = 8 // need not attend
 
 	// Unknown means that the person did not check in, but nothing proves an absence, as when the card reader was
-	// broken. [Judge] never returns it, because it depends on the class. Its callers replace Absent; see [Absence].
+	// broken. [Evaluate] never returns it, because it depends on the class. Its callers replace Absent; see [Absence].
 	Unknown Code = 9
 
 	// Skipped means that the pupil was at school but missed the lesson. It occurs only in a [LessonMark].
@@ -94,8 +94,8 @@ type Mark struct {
 // ShowsUnknown reports whether pages show the mark as "?".
 func (m Mark) ShowsUnknown() bool { return m.Code == Unknown || m.Flags&AwaitsRoll != 0 }
 
-// Verdict is one person's attendance on one day, as computed by [Judge].
-type Verdict struct {
+// DayResult is one person's attendance on one day, as computed by [Evaluate].
+type DayResult struct {
 	// Marks contains one mark per session, or a single mark on a day without school. It is empty for a person without a
 	// group.
 	Marks      []Mark

@@ -32,15 +32,15 @@ type PutRoll struct {
 	Seq     uint64            // number of the newest event in the state from which the command was derived
 
 	Call      RollCall
-	Letters   []RollLetter // ascending by user
-	Withdrawn []uint64     // ids of the leave notes to withdraw, ascending
-	Reason    string       // the reason stored in the corrections
+	Codes     []RollCode // ascending by user
+	Withdrawn []uint64   // ids of the leave notes to withdraw, ascending
+	Reason    string     // the reason stored in the corrections
 
 	Observations ObservationChanges // only if Call.IsObserved
 }
 
-// RollLetter contains the changes that a roll call makes to one member's attendance code.
-type RollLetter struct {
+// RollCode contains the changes that a roll call makes to one member's attendance code.
+type RollCode struct {
 	UserID    uint64
 	Corrected Code // code of a new correction; 0 for none
 	Clears    bool // reverts a previously corrected code
@@ -66,7 +66,7 @@ func (b PutRoll) Reduced() Body {
 
 // Facts returns the facts that l requires, in the order in which to store them: a correction, a note, both or neither.
 // after becomes [Correction.After].
-func (b PutRoll) Facts(l RollLetter, after uint64) (all []Content) {
+func (b PutRoll) Facts(l RollCode, after uint64) (all []Content) {
 	day := b.Call.Day
 	if l.Corrected != 0 || l.Clears {
 		fix := Correction{UserID: l.UserID, Day: day, Session: b.Call.Session, Code: l.Corrected, Reason: b.Reason}
@@ -96,7 +96,7 @@ func (b PutRoll) hasSavedAtPart() bool { return b.Call.SavedAt != 0 || b.Observa
 
 // usersWithCodes returns the users in b.Letters.
 func (b PutRoll) usersWithCodes() (users []uint64) {
-	for _, l := range b.Letters {
+	for _, l := range b.Codes {
 		users = append(users, l.UserID)
 	}
 	return users
@@ -104,11 +104,11 @@ func (b PutRoll) usersWithCodes() (users []uint64) {
 
 func (b PutRoll) check() error {
 	switch {
-	case len(b.Letters) > MaxMissing || len(b.Withdrawn) > MaxMissing:
+	case len(b.Codes) > MaxMissing || len(b.Withdrawn) > MaxMissing:
 		return invalid.New("marks", invalid.TooMany, MaxMissing)
 	case b.Reason == "":
 		return invalid.New("reason", invalid.Missing)
-	case slices.ContainsFunc(b.Letters, RollLetter.isInvalid):
+	case slices.ContainsFunc(b.Codes, RollCode.isInvalid):
 		return errors.New("an attendance code in the roll call is not valid")
 	case !b.Call.IsObserved && !b.Observations.IsZero():
 		return errors.New("the roll call is not marked as observed")
@@ -119,7 +119,7 @@ func (b PutRoll) check() error {
 	)
 }
 
-func (l RollLetter) isInvalid() bool {
+func (l RollCode) isInvalid() bool {
 	return l.Corrected > Absent || !slices.Contains([]Code{0, Sick, Excused}, l.Note)
 }
 
@@ -133,7 +133,7 @@ func (b *PutRoll) fields(c codec) {
 	c.fields(b.Request[:], &b.Seq, &b.Withdrawn, &b.Reason)
 	b.Call, _ = b.Call.canon(c).(RollCall)
 	b.Call, _ = b.Call.canonAppended(c).(RollCall)
-	items(c, &b.Letters, MaxMissing, func(l *RollLetter, c codec) {
+	items(c, &b.Codes, MaxMissing, func(l *RollCode, c codec) {
 		c.fields(&l.UserID, (*uint8)(&l.Corrected), &l.Clears, (*uint8)(&l.Note))
 	})
 

@@ -16,7 +16,7 @@ const MaxMissing = 1_000
 //
 // A session is a block of school hours with one arrival, such as a morning. An attendance code is the result for a
 // session, such as present or absent. An [Observation] is a teacher's stored mark about one person. A time correction
-// ([Shift]) moves data that a wrong server clock has dated. A roll call is stored as a [Fact].
+// ([TimeCorrection]) moves data that a wrong server clock has dated. A roll call is stored as a [Fact].
 type RollCall struct {
 	GroupID uint64
 	Day     Day

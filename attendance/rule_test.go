@@ -206,9 +206,11 @@ func inverse[T ~uint8](t *testing.T, what string, first, last T, word func(T) st
 
 // Only maintenance operations of the cluster and the steps of a bundle, a time correction or a photo lack an event.
 func TestQuietOperations(t *testing.T) {
-	quiet := map[Op]bool{OpVerify: true, OpPrune: true, OpSetLevel: true, OpExportMark: true, OpBeginDay: true, OpListSession: true}
+	quiet := map[Op]bool{
+		OpVerify: true, OpPrune: true, OpSetLevel: true, OpPutWatermark: true, OpBeginDay: true, OpListSignIn: true,
+	}
 	quiet[OpUpload], quiet[OpDecideLines] = true, true
-	quiet[OpPutShift], quiet[OpPutClockRun] = true, true
+	quiet[OpPutTimeCorrection], quiet[OpPutClockRun] = true, true
 	quiet[OpPutPhotoPart] = true
 	for op := OpCheckIn; op <= lastOp; op++ {
 		if op.Quiet() != quiet[op] {
@@ -250,7 +252,7 @@ func TestEventOutcome(t *testing.T) {
 		{"rejected", TapRejected, tap, RejectedStatus, nil, 0},
 		{"review rejected", ReviewRejected, tap, DoneStatus, nil, 0},
 		{"user", UserCreated, UserChange{User: User{ID: 5}}, DoneStatus, nil, 5},
-		{"sessions", SessionsEnded, SessionsChange{UserID: 6, Epoch: 1}, DoneStatus, nil, 6},
+		{"sessions", SignInsEnded, SignInsChange{UserID: 6, Epoch: 1}, DoneStatus, nil, 6},
 		{"group", GroupDeleted, GroupChange{Group: Group{ID: 8}}, DoneStatus, nil, 8},
 		{"token", TokenRevoked, TokenChange{ID: 4}, DoneStatus, nil, 4},
 		{"secret", SecretRotated, SecretChange{ID: 2}, DoneStatus, nil, 2},

@@ -4,7 +4,7 @@ import "slices"
 
 // A session is a block of school hours with one arrival, such as a morning. It opens for arrivals some time before its
 // start, and closes for departures some time after its end. "The current session" is not always today's: at 02:00, a
-// night guard is still in the session that began yesterday. A [JudgeInput] holds all the data from which one person's
+// night guard is still in the session that began yesterday. A [EvalInput] holds all the data from which one person's
 // attendance is computed.
 
 // DatedSession is one session of one day.
@@ -32,7 +32,7 @@ func (s DatedSession) Slot(group uint64) Slot {
 //
 // On a day without sessions, only the result's Day is set. If f.Groups is not empty, days on which the person is in no
 // group have no sessions. f must also cover the two adjacent days.
-func (f *JudgeInput) Running(t Millis) DatedSession {
+func (f *EvalInput) Running(t Millis) DatedSession {
 	today, _ := f.Zone.Day(t)
 	// Find the session that is in progress, the last that has ended, and the first that is still to start.
 	var current, ended, next DatedSession
@@ -70,7 +70,7 @@ func (f *JudgeInput) Running(t Millis) DatedSession {
 
 // HasNights reports whether any schedule or [SpecialDay] has a session that is open at midnight. If not, the running
 // session always belongs to the current calendar day.
-func (f *JudgeInput) HasNights() bool {
+func (f *EvalInput) HasNights() bool {
 	for _, fact := range f.Entered {
 		switch c := fact.Content.(type) {
 		case SpecialDay:

@@ -7,14 +7,14 @@ import (
 )
 
 // siteWithHours returns the facts of a site whose days all have the sessions from one full hour to another.
-func siteWithHours(zone Zone, hours ...Minute) JudgeInput {
+func siteWithHours(zone Zone, hours ...Minute) EvalInput {
 	var v Version
 	for day := range v.Week {
 		for i := 0; i < len(hours); i += 2 {
 			v.Week[day] = append(v.Week[day], NewHours(hours[i]*60, hours[i+1]*60))
 		}
 	}
-	return JudgeInput{Zone: zone, Entered: []Fact{
+	return EvalInput{Zone: zone, Entered: []Fact{
 		{ID: 1, Content: Schedule{Versions: []Version{v}}},
 		{ID: 1, Content: Assignment{ScheduleID: 1, DayRange: Always()}},
 	}}
@@ -23,7 +23,7 @@ func siteWithHours(zone Zone, hours ...Minute) JudgeInput {
 func TestRunningSession(t *testing.T) {
 	const today Day = 20_780
 	zone := DefaultParams().Zone
-	off := func(f JudgeInput, day Day) JudgeInput {
+	off := func(f EvalInput, day Day) EvalInput {
 		holiday := SpecialDay{Dates: Dates{First: day, Last: day}}
 		f.Entered = append(f.Entered, Fact{Content: holiday})
 		return f
@@ -32,7 +32,7 @@ func TestRunningSession(t *testing.T) {
 	joined.Groups = map[uint64]DaySet{1: {today.Onwards()}}
 	type times map[string]string // by time: days after today, and the number
 	for name, tc := range map[string]struct {
-		facts JudgeInput
+		facts EvalInput
 		want  times
 	}{
 		"day":            {siteWithHours(zone, 7, 14), times{"00:00": "0/1", "09:00": "0/1", "23:59": "0/1"}},
@@ -44,7 +44,7 @@ func TestRunningSession(t *testing.T) {
 		"into a day off": {off(siteWithHours(zone, 22, 30), today), times{"00:30": "-1/1", "10:01": "0/0"}},
 		"after one":      {off(siteWithHours(zone, 22, 30), today-1), times{"00:30": "0/1"}},
 		"joined today":   {joined, map[string]string{"00:30": "0/1"}},
-		"no schedule":    {JudgeInput{Zone: zone}, map[string]string{"00:30": "0/0"}},
+		"no schedule":    {EvalInput{Zone: zone}, map[string]string{"00:30": "0/0"}},
 	} {
 		for clock, want := range tc.want {
 			minute, _ := ParseMinute(clock)

@@ -14,7 +14,7 @@ import (
 // A step is an arrival or a departure. The type [Mark] is the computed result for a session, not a teacher's mark.
 
 // observed returns the observations of session i.
-func (j *judge) observed(i int) Observations {
+func (j *evaluator) observed(i int) Observations {
 	if len(j.Observations) == 0 {
 		return nil
 	}
@@ -24,7 +24,7 @@ func (j *judge) observed(i int) Observations {
 
 // firstTick returns the first present or late mark of session i, or zero. A corrected arrival overrides all such marks.
 // So does leave for the whole session, which makes a sick note hold after "all present".
-func (j *judge) firstTick(i int, leave *Leave) Observed {
+func (j *evaluator) firstTick(i int, leave *Leave) Observed {
 	for _, o := range j.observed(i) {
 		if o.IsTick() && !leave.isWhole() && !j.near[i].fix.in.Set {
 			return o
@@ -35,7 +35,7 @@ func (j *judge) firstTick(i int, leave *Leave) Observed {
 
 // IsTicked reports whether the person was marked present or late in a session, and has no leave note for the whole
 // session. It does not require a schedule.
-func (f *JudgeInput) IsTicked(day Day, session uint8) bool {
+func (f *EvalInput) IsTicked(day Day, session uint8) bool {
 	if !slices.ContainsFunc(f.Observations.In(day, session), Observed.IsTick) {
 		return false
 	}
@@ -44,7 +44,7 @@ func (f *JudgeInput) IsTicked(day Day, session uint8) bool {
 }
 
 // firstSeen returns the time of the first arrival, or present or late mark, in session i, or 0.
-func (j *judge) firstSeen(i int, leave *Leave, arrived Millis) Millis {
+func (j *evaluator) firstSeen(i int, leave *Leave, arrived Millis) Millis {
 	tick := j.firstTick(i, leave).At
 	// Take the earlier of the two times, ignoring a time that is 0.
 	return min(cmp.Or(tick, arrived), cmp.Or(arrived, tick))
@@ -55,7 +55,7 @@ func (j *judge) firstSeen(i int, leave *Leave, arrived Millis) Millis {
 // An observation that was entered afterwards is dated at the end of its lesson or session, so leave that lasts until
 // that end covers it. Leave for at least half of a lesson also covers that lesson's observation: leave until 10:00
 // excuses a lesson from 08:45 to 10:15, even if the teacher took attendance at 10:10.
-func (j *judge) isMiss(o Observed, leave *Leave) bool {
+func (j *evaluator) isMiss(o Observed, leave *Leave) bool {
 	if o.Saw != Absent {
 		return false
 	}
@@ -71,13 +71,13 @@ func (j *judge) isMiss(o Observed, leave *Leave) bool {
 }
 
 // IsMiss reports whether an observation marks the person absent from a session, outside leave.
-func (f *JudgeInput) IsMiss(s DatedSession, o Observation) bool {
-	j, _ := newSessionJudge(f, s)
+func (f *EvalInput) IsMiss(s DatedSession, o Observation) bool {
+	j, _ := newSessionEvaluator(f, s)
 	return j.isMiss(Observed{Observation: o}, new(f.Leave(s)))
 }
 
 // minutesLate returns the minutes from the start of the session until t, not counting minutes of leave.
-func (j *judge) minutesLate(leave *Leave, t Millis) Minute {
+func (j *evaluator) minutesLate(leave *Leave, t Millis) Minute {
 	if leave.excusesAll {
 		return 0
 	}
@@ -88,7 +88,7 @@ func (j *judge) minutesLate(leave *Leave, t Millis) Minute {
 // isLateTick reports whether the mark tick shows a late arrival: it says late, or a teacher marked the person absent
 // earlier. For example, a pupil who is marked absent at 07:19 and present at 08:49 is late. A pupil who is marked
 // absent at 07:08 may have arrived at 07:09.
-func (j *judge) isLateTick(i int, leave *Leave, tick Observed) bool {
+func (j *evaluator) isLateTick(i int, leave *Leave, tick Observed) bool {
 	return slices.ContainsFunc(j.observed(i), func(o Observed) bool {
 		isEvidence := (o == tick && o.Saw == Late) || (o.At < tick.At && j.isMiss(o, leave))
 		return isEvidence && j.minutesLate(leave, o.At) > leave.session.Tolerance
@@ -96,7 +96,7 @@ func (j *judge) isLateTick(i int, leave *Leave, tick Observed) bool {
 }
 
 // notInClassAt returns the time of the last roll call that marked a person absent who was at school then, or 0.
-func (j *judge) notInClassAt(i int, m Mark, leave *Leave, steps []step) (at Millis) {
+func (j *evaluator) notInClassAt(i int, m Mark, leave *Leave, steps []step) (at Millis) {
 	for _, o := range j.observed(i) {
 		if !o.IsOfRoll() || o.Afterwards || !j.isMiss(o, leave) {
 			continue
@@ -122,7 +122,7 @@ func (j *judge) notInClassAt(i int, m Mark, leave *Leave, steps []step) (at Mill
 
 // lastTick returns the last present or late mark that counts for a session in j.near, and the arrival that it implies.
 // Both results are zero if there is none.
-func (j *judge) lastTick() (step, Observed) {
+func (j *evaluator) lastTick() (step, Observed) {
 	for i := len(j.near) - 1; i >= 0; i-- {
 		for _, o := range slices.Backward(j.observed(i)) {
 			if !o.IsTick() {
@@ -136,7 +136,7 @@ func (j *judge) lastTick() (step, Observed) {
 	return step{}, Observed{}
 }
 
-// lostAfter is the minimum time between two absent marks for [JudgeInput.LostSince]. Marks that are closer together may
+// lostAfter is the minimum time between two absent marks for [EvalInput.LostSince]. Marks that are closer together may
 // be due to a single errand.
 const lostAfter Millis = 30 * 60_000
 
@@ -146,12 +146,12 @@ const lostAfter Millis = 30 * 60_000
 //
 // For example, it returns 07:19 for a pupil who checks in at 06:50, and is marked absent at 07:19 and 08:49. That pupil
 // may have lent out the card, or left the school.
-func (f *JudgeInput) LostSince(s DatedSession, m Mark) (first Millis) {
+func (f *EvalInput) LostSince(s DatedSession, m Mark) (first Millis) {
 	if len(f.Observations.In(s.Day, s.Number)) < 2 || !m.Code.IsAttending() {
 		return 0
 	}
 
-	j, i := newSessionJudge(f, s)
+	j, i := newSessionEvaluator(f, s)
 	leave := f.Leave(s)
 	seen := j.firstSeen(i, &leave, m.ArrivedAt)
 	for _, o := range j.observed(i) {
@@ -168,7 +168,7 @@ func (f *JudgeInput) LostSince(s DatedSession, m Mark) (first Millis) {
 
 // hasSaved reports whether the person, a teacher, saved a roll call or a lesson in session i. A save in an earlier
 // session of the day also counts, unless a check-out follows it.
-func (j *judge) hasSaved(i int, steps []step) bool {
+func (j *evaluator) hasSaved(i int, steps []step) bool {
 	for k := j.first; k <= i; k++ {
 		for _, o := range j.observed(k) {
 			endsStay := func(x step) bool { return x.Kind == Out && x.At > o.At }
@@ -181,10 +181,10 @@ func (j *judge) hasSaved(i int, steps []step) bool {
 }
 
 // SeenAtWork returns the observation that explains m, the result of a teacher who has not checked in, or the zero
-// value. Saving a roll call or a lesson adds such an observation about the teacher; see [JudgeInput.AtWork]. For
+// value. Saving a roll call or a lesson adds such an observation about the teacher; see [EvalInput.AtWork]. For
 // Present or Late, it is the observation that proved presence. For NotYet or Unknown, it is a submission that did not
 // prove presence.
-func (f *JudgeInput) SeenAtWork(day Day, session uint8, m Mark) Observation {
+func (f *EvalInput) SeenAtWork(day Day, session uint8, m Mark) Observation {
 	if m.ArrivedAt != 0 {
 		return Observation{}
 	}

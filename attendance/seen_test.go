@@ -29,7 +29,7 @@ func TestFirstSightingDeterminesTheCode(t *testing.T) {
 		"missed 1 07:05, tick 1 11:00":                      "present",
 		"tick 1 07:05, missed 1 09:30, leave 0 09:00-10:00": "present",
 	} {
-		m := Judge(story(t, oneSession, events), storyDay, storyTime(t, "23:00")).Marks[0]
+		m := Evaluate(story(t, oneSession, events), storyDay, storyTime(t, "23:00")).Marks[0]
 		words := []string{m.Code.String()}
 		if m.Late != 0 {
 			words = append(words, fmt.Sprint(int(m.Late)))
@@ -42,7 +42,7 @@ func TestFirstSightingDeterminesTheCode(t *testing.T) {
 }
 
 func TestPresentMarkRequiresNoCheckOut(t *testing.T) {
-	m := Judge(story(t, oneSession, "tick 1 07:20"), storyDay, storyTime(t, "23:00")).Marks[0]
+	m := Evaluate(story(t, oneSession, "tick 1 07:20"), storyDay, storyTime(t, "23:00")).Marks[0]
 	if m != (Mark{Code: Present}) {
 		t.Errorf("the mark is %+v", m)
 	}

@@ -7,13 +7,13 @@ import "errors"
 // to end all earlier sessions.
 //
 // The sender is excluded from [Command.BodyHash], because a retry may come from another session. For a guardian, only
-// Session (see [Link.Session]) and Secret are set.
+// Session (see [Link.SignIn]) and Secret are set.
 type Sender struct {
-	Role    Role
-	Session SessionID
-	Epoch   uint64 // epoch of the user's sessions
-	Global  uint64 // epoch of all sessions
-	Secret  uint64 // id of the secret that signs sessions
+	Role   Role
+	SignIn SignInID `json:"Session"` // nodes exchange jobs as JSON, with this name
+	Epoch  uint64   // epoch of the user's sessions
+	Global uint64   // epoch of all sessions
+	Secret uint64   // id of the secret that signs sessions
 }
 
 // checkSender returns an error if c.Sender does not fit the command's principal or operation.

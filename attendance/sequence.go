@@ -68,7 +68,7 @@ const usualSteps = 8
 
 // sequence returns the steps of a person in order, each with its sessions. The steps are the corrected times, and the
 // check-ins that no correction discards or replaces. The result uses the memory of steps, which must be empty.
-func (j *judge) sequence(seen []Sighting, steps []step) []step {
+func (j *evaluator) sequence(seen []Sighting, steps []step) []step {
 	for _, x := range seen {
 		if next := (step{Sighting: x, minute: j.minute(x.At)}); !j.isDiscarded(next) && !j.isReplacedArrival(next) {
 			steps = append(steps, next)
@@ -95,7 +95,7 @@ func (j *judge) sequence(seen []Sighting, steps []step) []step {
 // isDiscarded reports whether a correction of the check-in's own session discards the check-in, which then counts for
 // no session. If the morning's correction discards the arrival of a stay from 07:55 to 17:05, the afternoon loses that
 // arrival, too.
-func (j *judge) isDiscarded(x step) bool {
+func (j *evaluator) isDiscarded(x step) bool {
 	for i := range j.near {
 		if slices.Contains(j.near[i].fix.Discards, Discard{x.Kind, x.At}) && !j.isBorrowed(x, i) {
 			return true
@@ -107,7 +107,7 @@ func (j *judge) isDiscarded(x step) bool {
 // isBorrowed reports whether a step belongs to another session, so that session i can have the step only through a stay
 // that spans both. In a stay from 07:55 to 17:05, the afternoon borrows the arrival from the morning, and the morning
 // borrows the departure from the afternoon.
-func (j *judge) isBorrowed(x step, i int) bool {
+func (j *evaluator) isBorrowed(x step, i int) bool {
 	switch {
 	case x.corrected != 0:
 		// A corrected time belongs to the session that its correction names.
@@ -121,7 +121,7 @@ func (j *judge) isBorrowed(x step, i int) bool {
 
 // discardBorrowed takes a borrowed step from the session whose correction discards the step. If the afternoon's
 // correction discards the arrival of a stay from 07:55 to 17:05, that arrival still counts for the morning.
-func (j *judge) discardBorrowed(steps []step) {
+func (j *evaluator) discardBorrowed(steps []step) {
 	for i := range j.near {
 		for _, d := range j.near[i].fix.Discards {
 			for k, x := range steps {
@@ -136,7 +136,7 @@ func (j *judge) discardBorrowed(steps []step) {
 // isReplacedArrival reports whether the corrected arrival of a session replaces a check-in for that session. An arrival
 // that is corrected to 08:30 replaces a check-in at 07:50, and keeps a check-in at 10:00 as a return. A whole
 // correction to "no arrival" replaces the arrivals that were recorded before the correction.
-func (j *judge) isReplacedArrival(x step) bool {
+func (j *evaluator) isReplacedArrival(x step) bool {
 	for i := range j.near {
 		if in := j.near[i].fix.in; in.Set && x.Kind == In && j.sessionOfArrival(x.minute) == i {
 			// in.after is the seq of the newest event at the time of the correction.
@@ -147,7 +147,7 @@ func (j *judge) isReplacedArrival(x step) bool {
 }
 
 // correctedStep returns the step for a corrected time of session i.
-func (j *judge) correctedStep(i int, kind Kind, t correctedTime) step {
+func (j *evaluator) correctedStep(i int, kind Kind, t correctedTime) step {
 	at := j.Zone.At(j.day, j.near[i].midnight+t.At)
 	return step{Sighting: Sighting{Seq: t.after, At: at, Kind: kind}, minute: j.minute(at), corrected: only(i)}
 }
@@ -156,7 +156,7 @@ func (j *judge) correctedStep(i int, kind Kind, t correctedTime) step {
 // session's check-outs that no arrival separates from the corrected time. After stays from 07:55 to 09:00 and from
 // 10:00 to 11:30, a correction to 11:00 replaces 11:30 and keeps 09:00. A whole correction to "no departure" removes
 // the session's check-outs that were recorded before the correction.
-func (j *judge) correctDeparture(steps []step, i int, out correctedTime) []step {
+func (j *evaluator) correctDeparture(steps []step, i int, out correctedTime) []step {
 	isCheckOut := func(x step) bool { return x.Kind == Out && x.corrected == 0 && x.of.last() == i }
 	if !out.isTime() {
 		return slices.DeleteFunc(steps, func(x step) bool { return isCheckOut(x) && x.Seq <= out.after })
@@ -177,7 +177,7 @@ func (j *judge) correctDeparture(steps []step, i int, out correctedTime) []step 
 }
 
 // assignSessions sorts the steps, and sets the sessions for which each step counts.
-func (j *judge) assignSessions(steps []step) {
+func (j *evaluator) assignSessions(steps []step) {
 	slices.SortStableFunc(steps, step.compare)
 	for k := range steps {
 		x, before := &steps[k], steps[:k]
@@ -193,7 +193,7 @@ func (j *judge) assignSessions(steps []step) {
 }
 
 // arrivedFor returns the sessions that have an arrival among the steps.
-func (j *judge) arrivedFor(steps []step) (came sessionSet) {
+func (j *evaluator) arrivedFor(steps []step) (came sessionSet) {
 	for _, x := range steps {
 		for i := range j.near {
 			if j.arrives(x, i) {
@@ -206,7 +206,7 @@ func (j *judge) arrivedFor(steps []step) (came sessionSet) {
 
 // arrives reports whether a step is an arrival for session i. A check-in after the end of the session is only a return
 // to school: a person who first checks in at 17:30 has missed the afternoon. A corrected arrival counts at any time.
-func (j *judge) arrives(x step, i int) bool {
+func (j *evaluator) arrives(x step, i int) bool {
 	return x.Kind == In && x.of.has(i) && (x.minute <= j.near[i].ends() || x.corrected.has(i))
 }
 
@@ -214,7 +214,7 @@ func (j *judge) arrives(x step, i int) bool {
 // during one session also counts for that session, even if the next session is open. So an arrival at 11:40 counts for
 // the afternoon, and for both sessions if the person had already come at 07:55. An arrival at 17:30 fits no session,
 // and goes to the session that started last.
-func (j *judge) sessionsOfArrival(at Minute, before []step) sessionSet {
+func (j *evaluator) sessionsOfArrival(at Minute, before []step) sessionSet {
 	i := j.sessionOfArrival(at)
 	switch {
 	case i < 0:
@@ -229,7 +229,7 @@ func (j *judge) sessionsOfArrival(at Minute, before []step) sessionSet {
 // After an arrival at 07:55, a departure at 12:05 counts for the morning. A second departure at 17:05 ends no stay, so
 // sessionOfDeparture assigns it to the afternoon. A corrected departure always counts for the session that its
 // correction names.
-func (j *judge) sessionsOfDeparture(x step, before []step) sessionSet {
+func (j *evaluator) sessionsOfDeparture(x step, before []step) sessionSet {
 	of := j.endStay(x, before)
 	switch {
 	case x.corrected != 0 && of&x.corrected == 0:
@@ -247,7 +247,7 @@ func (j *judge) sessionsOfDeparture(x step, before []step) sessionSet {
 // endStay returns the sessions of the stay that a departure ends, and updates the stay's arrival to match. An arrival
 // at 07:55 counts for the morning, until a departure at 17:05 adds the afternoon. The result is empty if the previous
 // step is a departure, or if this one is later than LastDeparture.
-func (j *judge) endStay(out step, before []step) sessionSet {
+func (j *evaluator) endStay(out step, before []step) sessionSet {
 	if len(before) == 0 {
 		return 0
 	}
@@ -272,7 +272,7 @@ func (j *judge) endStay(out step, before []step) sessionSet {
 // stay ends before session i starts. An arrival at 11:40 counts for the afternoon, until a departure at 12:05 shows
 // that the person came late for the morning. A corrected departure moves the stay only if its correction names the
 // morning, and the morning has no other arrival.
-func (j *judge) moveStayToPrevious(i int, out step, before []step) {
+func (j *evaluator) moveStayToPrevious(i int, out step, before []step) {
 	first := len(before)
 	for first > 0 && before[first-1].Kind == In && before[first-1].of.has(i) && before[first-1].corrected == 0 {
 		first--
@@ -293,7 +293,7 @@ func (j *judge) moveStayToPrevious(i int, out step, before []step) {
 //
 // A session of the next day must start before session i closes. So an arrival on Monday at 13:00 and a departure on
 // Tuesday at 12:00 are a forgotten check-out, and prove nothing about Tuesday.
-func (j *judge) lastsIntoNext(i int, in, out Minute) bool {
+func (j *evaluator) lastsIntoNext(i int, in, out Minute) bool {
 	if i+1 == len(j.near) {
 		return false
 	}
@@ -313,7 +313,7 @@ func LastDeparture(end Minute) Minute { return max(end+maxOvertime, DayMinutes+3
 // lastDeparture returns the limit for departures of session i, at most until a later day opens. With school from 07:00
 // to 20:00, departures count until 05:29 instead of 08:00, because the next day opens at 05:30. The result is never
 // before session i closes.
-func (j *judge) lastDeparture(i int) Minute {
+func (j *evaluator) lastDeparture(i int) Minute {
 	s := &j.near[i]
 	last := s.midnight + LastDeparture(s.End)
 	for k := i + 1; k < len(j.near); k++ {
@@ -326,7 +326,7 @@ func (j *judge) lastDeparture(i int) Minute {
 
 // lastStarted returns the index of the latest session that has started and whose lastDeparture has not passed, or −1.
 // From 13:00 until 05:00 in the following night, that is the afternoon.
-func (j *judge) lastStarted(at Minute) int {
+func (j *evaluator) lastStarted(at Minute) int {
 	for i := len(j.near) - 1; i >= 0; i-- {
 		if j.near[i].starts() <= at && at <= j.lastDeparture(i) {
 			return i
@@ -338,7 +338,7 @@ func (j *judge) lastStarted(at Minute) int {
 // sessionOfArrival returns the index of the session that an arrival is for. Among the sessions that have opened and not
 // ended, the one with the nearest start wins: 11:29 is for the morning, and 11:30 for the afternoon, which opens then.
 // An arrival at 05:00 finds no such session, and is for the next session of its day. For 17:30 the result is −1.
-func (j *judge) sessionOfArrival(at Minute) int {
+func (j *evaluator) sessionOfArrival(at Minute) int {
 	distance := func(i int) Minute { return max(at-j.near[i].starts(), j.near[i].starts()-at) }
 	best, next := -1, -1
 	for i := range j.near {
@@ -358,7 +358,7 @@ func (j *judge) sessionOfArrival(at Minute) int {
 // sessionOfDeparture returns the index of the session for a departure that ends no stay, or −1 if no session is open.
 // It prefers a session to which the person came, and then the later session. At 14:00 both sessions are open: the
 // departure is from the morning if the person came only for the morning, and otherwise from the afternoon.
-func (j *judge) sessionOfDeparture(at Minute, came sessionSet) int {
+func (j *evaluator) sessionOfDeparture(at Minute, came sessionSet) int {
 	var open sessionSet
 	for i := range j.near {
 		if s := &j.near[i]; s.opens() <= at && at <= s.closes() {

@@ -28,9 +28,9 @@ var (
 //	fix 1 in=07:00 sick     a partial correction; also -in (takes a part back)
 //	fix 1 !07:00 ^14:15     a partial correction that discards an arrival and a departure
 //	whole 1 in=none         a whole correction
-func story(t *testing.T, sessions []Hours, events string) JudgeInput {
+func story(t *testing.T, sessions []Hours, events string) EvalInput {
 	t.Helper()
-	f := JudgeInput{Zone: DefaultParams().Zone, Groups: map[uint64]DaySet{1: {Always()}}}
+	f := EvalInput{Zone: DefaultParams().Zone, Groups: map[uint64]DaySet{1: {Always()}}}
 	hours := SpecialDay{Dates: Dates{storyDay - 3, storyDay + 3}, Groups: []uint64{1}, Sessions: sessions}
 	f.Entered = []Fact{{Content: hours}}
 	for i, event := range strings.Split(events, ", ") {
@@ -101,7 +101,7 @@ func storyCorrection(t *testing.T, words []string) Correction {
 }
 
 // told returns the marks of a day, such as "present 06:55–11:00 -195 / absent". It omits frequent flags.
-func told(f JudgeInput, day Day) string {
+func told(f EvalInput, day Day) string {
 	clock := func(t Millis) string {
 		if t == 0 {
 			return ""
@@ -109,7 +109,7 @@ func told(f JudgeInput, day Day) string {
 		return Minute((t - f.Zone.Start(day)) / 60_000).String()
 	}
 	var all []string
-	for _, m := range Judge(f, day, MaxMillis).Marks {
+	for _, m := range Evaluate(f, day, MaxMillis).Marks {
 		words := []string{m.Code.String()}
 		if m.ArrivedAt != 0 || m.LeftAt != 0 {
 			words = append(words, clock(m.ArrivedAt)+"–"+clock(m.LeftAt))
@@ -187,7 +187,7 @@ func TestStayThatACheckOutProvesIsPresentInBothSessions(t *testing.T) {
 		{nightShift, "in 21:55, out 47:00", "absent"},
 		{[]Hours{NewHours(7*60, 12*60), NewHours(19*60, 30*60)}, "in 18:55, out 36:05", "present"},
 	} {
-		got := Judge(story(t, c.sessions, c.events), storyDay+1, MaxMillis).Marks[0].Code.String()
+		got := Evaluate(story(t, c.sessions, c.events), storyDay+1, MaxMillis).Marks[0].Code.String()
 		if got != c.want {
 			t.Errorf("the day after %s: %s, want %s", c.events, got, c.want)
 		}
@@ -229,7 +229,7 @@ func TestCheckOutAfterMidnightStaysVisibleOnADayOff(t *testing.T) {
 		f := story(t, oneSession, events)
 		f.Entered[0].Content = SpecialDay{Dates: Dates{storyDay, storyDay}, Groups: []uint64{1}, Sessions: oneSession}
 
-		if m := Judge(f, dayOff, 0).Marks[0]; m.Code != NoSchool || m.LeftAt != want {
+		if m := Evaluate(f, dayOff, 0).Marks[0]; m.Code != NoSchool || m.LeftAt != want {
 			t.Errorf("%s: %+v, want a day off with the departure %d", events, m, want)
 		}
 		if reach := f.Reach(dayOff.Only()); !reach.Has(storyDay) {
@@ -320,16 +320,16 @@ func TestPersonWhoCameHasEitherLeftOrIsAtSchool(t *testing.T) {
 			f.Records = append(slices.Clip(f.Records), Sighting{Kind: kind, At: f.Zone.At(storyDay, Minute(m))})
 		}
 		now := f.Zone.At(storyDay, 23*60)
-		m, p := Judge(f, storyDay, now).Marks[0], f.Presence(storyDay, now)
+		m, p := Evaluate(f, storyDay, now).Marks[0], f.Presence(storyDay, now)
 		if m.Code != Present || p.AtSchool != (m.LeftAt == 0) {
 			t.Fatalf("%+v and %+v", m, p)
 		}
 	})
 }
 
-func TestJudgeAllocatesOnlyItsMarks(t *testing.T) {
+func TestEvaluateAllocatesOnlyItsMarks(t *testing.T) {
 	f := story(t, twoSessions, "in 07:55, out 12:05, in 12:55, out 17:05")
-	if n := testing.AllocsPerRun(10, func() { Judge(f, storyDay, 0) }); n > 1 {
+	if n := testing.AllocsPerRun(10, func() { Evaluate(f, storyDay, 0) }); n > 1 {
 		t.Errorf("%v allocations", n)
 	}
 }

@@ -4,7 +4,7 @@ import "slices"
 
 // Attendance changes with time, even if no data changes: a pupil who has not come is "not yet" at 07:59, and absent at
 // 08:00. This file finds how long a cached result stays valid. A session is a block of school hours, such as a morning.
-// A [Verdict] is a person's attendance on a day, and a [Presence] is whether the person is at school now.
+// A [DayResult] is a person's attendance on a day, and a [Presence] is whether the person is at school now.
 
 // Has reports whether a time is within the span.
 func (s Span) Has(t Millis) bool { return s.From <= t && t < s.Until }
@@ -19,12 +19,13 @@ func (s Span) around(t, boundary Millis) Span {
 	return s
 }
 
-// Steady returns an interval around t in which the running session, and the person's [Verdict] and [Presence] for day,
-// stay the same unless the data changes. Caches use it to expire results. The interval may be shorter than necessary.
+// Steady returns an interval around t in which the running session, and the person's [DayResult] and [Presence] for
+// day, stay the same unless the data changes. Caches use it to expire results. The interval may be shorter than
+// necessary.
 //
 // Every rule that depends on the current time must add its boundary here. TestCachedClassListsEqualFreshOnes detects a
 // missing boundary.
-func (f *JudgeInput) Steady(day Day, t Millis) Span {
+func (f *EvalInput) Steady(day Day, t Millis) Span {
 	hasOwnTimes := slices.ContainsFunc(f.Entered, func(fact Fact) bool {
 		n, isNote := fact.Content.(Note)
 		return fact.Kind() == CorrectionFact || isNote && (n.From.Set || n.Until.Set)

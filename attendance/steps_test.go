@@ -8,8 +8,8 @@ import (
 
 // toldSteps returns the sequence of a story, such as "in 07:55 1+2, out 17:05* 2". A star marks a corrected time, and
 // the numbers are the sessions: 1 is the first one of the story's day.
-func toldSteps(f JudgeInput) string {
-	j := newJudge(&f, storyDay, MaxMillis, nil)
+func toldSteps(f EvalInput) string {
+	j := newEvaluator(&f, storyDay, MaxMillis, nil)
 	var all []string
 	for _, x := range j.sequence(f.Records, nil) {
 		var numbers []string

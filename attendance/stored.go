@@ -76,7 +76,7 @@ func (u *User) canon(c codec) {
 	}
 	c.fields(&u.ID)
 	c.personalFields(&u.Name, &u.Email)
-	c.fields((*uint8)(&u.Role), &u.Active, &u.SessionEpoch, &u.CreatedAt, &u.UpdatedAt)
+	c.fields((*uint8)(&u.Role), &u.Active, &u.SignInEpoch, &u.CreatedAt, &u.UpdatedAt)
 	if version == 2 || version >= 4 {
 		c.personalFields((*uint8)(&u.Sex), &u.Login, &u.NIS, &u.NISN, &u.NIP, &u.Card, &u.MachinePIN, &u.Dapodik)
 	}

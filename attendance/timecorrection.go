@@ -13,29 +13,30 @@ import (
 // A seq is the sequence number of an event, and a [Tap] is the detail of an event about a check-in. A review is a
 // doubtful check-in that staff accept or reject. A [Fact] is entered data, such as a roll call or a leave note.
 
-// MaxShifts is the maximum number of stored time corrections. Adding another drops the oldest proposed correction.
-const MaxShifts = 8
+// MaxTimeCorrections is the maximum number of stored time corrections. Adding another drops the oldest proposed
+// correction.
+const MaxTimeCorrections = 8
 
-// Shift is a time correction: it selects the events that were dated by a wrong clock, and specifies how far to move
-// their times. It is unrelated to a work shift.
+// TimeCorrection is a time correction: it selects the events that were dated by a wrong clock, and specifies how far to
+// move their times. It is unrelated to a work shift.
 //
 // For example, a server starts at 06:40 with a clock that shows 13:40, and the clock is fixed five minutes later. Span
 // is then 13:40 to 13:45, and By is minus seven hours. A check-in that was dated 13:42 moves to 06:42.
-type Shift struct {
+type TimeCorrection struct {
 	First, Last uint64 // seqs of the first and the last event that may be affected
 	Span               // the affected times, as the wrong clock showed them
 	By          Millis // the correct time minus the wrong time
-	State       ShiftState
+	State       TimeCorrectionState
 }
 
-// ShiftState is the state of a time correction.
-type ShiftState uint8
+// TimeCorrectionState is the state of a time correction.
+type TimeCorrectionState uint8
 
 // States of a time correction.
 const (
-	ShiftOffered  ShiftState = 1 // proposed; an administrator must accept or decline it
-	ShiftRunning  ShiftState = 2 // being applied; the events before First are done
-	ShiftDeclined ShiftState = 3 // only in a command, which removes the proposed correction
+	TimeCorrectionOffered  TimeCorrectionState = 1 // proposed; an administrator must accept or decline it
+	TimeCorrectionRunning  TimeCorrectionState = 2 // being applied; the events before First are done
+	TimeCorrectionDeclined TimeCorrectionState = 3 // only in a command, which removes the proposed correction
 )
 
 // ShiftedAction is the action of the audit event that marks the completion of a time correction.
@@ -44,10 +45,10 @@ const ShiftedAction = "clock.shifted"
 // Covers reports whether e, or the check-in that e records, was dated by the wrong clock.
 //
 // A queued check-in is dated by subtracting its age from the leader's clock, so it may be covered although its time is
-// outside the span. In the example at [Shift], a check-in that is received at 06:35 and proposed at 06:40 is dated
-// 13:35, and is covered. A card scan that a kiosk dated 06:35 with its own clock is not covered. Neither is a time that
-// a reviewer entered.
-func (s Shift) Covers(e Event) bool {
+// outside the span. In the example at [TimeCorrection], a check-in that is received at 06:35 and proposed at 06:40 is
+// dated 13:35, and is covered. A card scan that a kiosk dated 06:35 with its own clock is not covered. Neither is a
+// time that a reviewer entered.
+func (s TimeCorrection) Covers(e Event) bool {
 	has := func(t Millis) bool { return s.From <= t && t < s.Until }
 	hasEvent := func(seq uint64) bool { return s.First <= seq && seq <= s.Last }
 	tap, isTap := e.Detail.(Tap)
@@ -73,7 +74,7 @@ func (s Shift) Covers(e Event) bool {
 
 // confirms reports whether the device dated tap correctly with its own clock: its time is within two minutes of the
 // corrected time of receipt, and nearer to that time than to the uncorrected one.
-func (s Shift) confirms(tap Tap) bool {
+func (s TimeCorrection) confirms(tap Tap) bool {
 	// tap.Claim is the time of receipt by the wrong clock.
 	wrong, right := (tap.At - tap.Claim).Duration().Abs(), (tap.At - tap.Claim - s.By).Duration().Abs()
 	return right < min(wrong, 2*time.Minute)
@@ -85,26 +86,26 @@ func (t EventType) AcceptsReview() bool { return t == ReviewAccepted || t == Rev
 
 // Answers reports whether offer is a proposed correction that s accepts, declines or replaces. The two match if they
 // have the same Last and From.
-func (s Shift) Answers(offer Shift) bool {
-	return offer.State == ShiftOffered && offer.Last == s.Last && offer.From == s.From
+func (s TimeCorrection) Answers(offer TimeCorrection) bool {
+	return offer.State == TimeCorrectionOffered && offer.Last == s.Last && offer.From == s.From
 }
 
 // Fields returns pointers to the stored fields, for [EncodeRow] and [DecodeRow].
-func (s *Shift) Fields() []any {
+func (s *TimeCorrection) Fields() []any {
 	return []any{&s.First, &s.Last, &s.From, &s.Until, &s.By, (*uint8)(&s.State)}
 }
 
-// PutShift is the command that proposes, starts or declines a time correction. It then applies the next step of the
-// first running correction. The zero value only applies that step.
-type PutShift struct{ Shift }
+// PutTimeCorrection is the command that proposes, starts or declines a time correction. It then applies the next step
+// of the first running correction. The zero value only applies that step.
+type PutTimeCorrection struct{ TimeCorrection }
 
 // Op implements Body.
-func (PutShift) Op() Op { return OpPutShift }
+func (PutTimeCorrection) Op() Op { return OpPutTimeCorrection }
 
-func (b PutShift) check() error {
+func (b PutTimeCorrection) check() error {
 	isTime := func(t Millis) bool { return 0 < t && t <= MaxMillis }
 	switch {
-	case b == PutShift{}:
+	case b == PutTimeCorrection{}:
 		return nil
 	case b.First == 0 || b.First > b.Last:
 		return errors.New("events are out of range")
@@ -112,27 +113,29 @@ func (b PutShift) check() error {
 		return errors.New("span is out of range")
 	case !isTime(b.From+b.By) || !isTime(b.Until+b.By):
 		return errors.New("time correction is out of range")
-	case b.State < ShiftOffered || b.State > ShiftDeclined:
+	case b.State < TimeCorrectionOffered || b.State > TimeCorrectionDeclined:
 		return errors.New("state is not known")
 	}
 	return nil
 }
 
-func (b PutShift) canon(c codec) { c.fields(b.Fields()...) }
+func (b PutTimeCorrection) canon(c codec) { c.fields(b.Fields()...) }
 
-func (b PutShift) wire() message {
+func (b PutTimeCorrection) wire() message {
 	return &pb.PutShift{
 		FirstSeq: b.First, LastSeq: b.Last, FromMs: int64(b.From), UntilMs: int64(b.Until), ByMs: int64(b.By),
 		State: uint32(b.State),
 	}
 }
 
-func decodeShift(m *pb.PutShift) (Body, error) {
-	if m.State > uint32(ShiftDeclined) {
+func decodeTimeCorrection(m *pb.PutShift) (Body, error) {
+	if m.State > uint32(TimeCorrectionDeclined) {
 		return nil, errRange
 	}
 	span := Span{Millis(m.FromMs), Millis(m.UntilMs)}
-	return PutShift{Shift{m.FirstSeq, m.LastSeq, span, Millis(m.ByMs), ShiftState(m.State)}}, nil
+	return PutTimeCorrection{
+		TimeCorrection{m.FirstSeq, m.LastSeq, span, Millis(m.ByMs), TimeCorrectionState(m.State)},
+	}, nil
 }
 
 // DatedToday returns the groups and users whose memberships e changed with immediate effect. A time correction must

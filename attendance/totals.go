@@ -4,19 +4,19 @@ package attendance
 // as a morning and an afternoon, and each session has an attendance code, such as Present or Sick. Reports print a code
 // as one letter, so some names call it that.
 
-// Letters contains the attendance code of each session of one day, padded with zeros.
-type Letters [MaxSessions]Code
+// DayCodes contains the attendance code of each session of one day, padded with zeros.
+type DayCodes [MaxSessions]Code
 
-// Letters returns the attendance code of each session.
-func (v Verdict) Letters() (l Letters) {
+// Codes returns the attendance code of each session.
+func (v DayResult) Codes() (l DayCodes) {
 	for i, m := range v.Marks {
 		l[i] = m.Code
 	}
 	return l
 }
 
-// Codes returns the codes without the padding.
-func (l Letters) Codes() []Code {
+// Unpadded returns the codes without the padding.
+func (l DayCodes) Unpadded() []Code {
 	n := 0
 	for n < len(l) && l[n] != 0 {
 		n++
@@ -37,7 +37,7 @@ func (h Halves) Days() float64 { return float64(h) / float64(WholeDay) }
 type Totals [Unknown + 1]Halves
 
 // Add adds the given days to the totals.
-func (t *Totals) Add(days ...Letters) {
+func (t *Totals) Add(days ...DayCodes) {
 	for _, day := range days {
 		switch {
 		case day[1] != 0:

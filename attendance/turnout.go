@@ -15,8 +15,8 @@ import "slices"
 // attendance for one day. "Session i" is j.near[i], and its field fix contains the corrections that staff have entered.
 // A step is an arrival or a departure, and an observation is a teacher's stored answer.
 
-// Absence contains the evidence about a session for which [Judge] returned Absent. It determines whether the person is
-// reported as [Absent] or as [Unknown].
+// Absence contains the evidence about a session for which [Evaluate] returned Absent. It determines whether the person
+// is reported as [Absent] or as [Unknown].
 //
 // A statement takes precedence over a trace: if IsStated is set, the person is Absent, except as described at
 // DoubtedAt. Without a statement, the person is Absent only if the gate worked (see [Turnout.GateWorked] and [Outage]),
@@ -25,7 +25,7 @@ import "slices"
 // In a closed month, the code in the closing applies instead, unless IsCorrected is set.
 type Absence struct {
 	Session   DatedSession
-	Groups    []uint64 // the groups whose turnout counts; see [JudgeInput.MainGroups]
+	Groups    []uint64 // the groups whose turnout counts; see [EvalInput.MainGroups]
 	AllGroups []uint64 // also the departments that set the person's hours
 	InClass   bool     // Groups are classes; otherwise, the turnout of any class also counts
 
@@ -43,11 +43,11 @@ type Absence struct {
 }
 
 // Absence returns the evidence about the person's absence from a session. The session must exist for that person.
-func (f *JudgeInput) Absence(day Day, number uint8) Absence {
+func (f *EvalInput) Absence(day Day, number uint8) Absence {
 	a := Absence{Groups: f.MainGroups(day), InClass: f.hasClass(day)}
 	a.AllGroups = slices.DeleteFunc(f.GroupsOn(day), func(group uint64) bool { return f.IsClub(day, group) })
 	var near [maxNear]session
-	j := newJudge(f, day, 0, near[:0])
+	j := newEvaluator(f, day, 0, near[:0])
 	i := j.first + int(number) - 1
 	a.Session = j.dated(i)
 
@@ -97,7 +97,7 @@ func (s Corrections) statesAbsence() bool {
 //     button.
 //   - An arrival at 12:50, and any step after it, is not a trace for the morning.
 //   - An offline arrival at 06:55 that still awaits a review (a [Claim]) is a trace for the morning.
-func (j *judge) hasTrace(i int, steps []step) bool {
+func (j *evaluator) hasTrace(i int, steps []step) bool {
 	s := &j.near[i]
 	// Find the last step that could concern session i, and the step before it. The search ends when the session closes,
 	// or at an arrival after its end.
@@ -144,12 +144,12 @@ func ExceedsQuarter(part, all int) bool { return part > (all+3)/4 }
 type OwnTurnouts [MaxSessions]Turnout
 
 // OwnTurnouts returns what the person adds to the turnouts of a day.
-func (f *JudgeInput) OwnTurnouts(day Day) OwnTurnouts {
+func (f *EvalInput) OwnTurnouts(day Day) OwnTurnouts {
 	if !f.IsMember(day) {
 		return OwnTurnouts{}
 	}
 	var near [maxNear]session
-	j := newJudge(f, day, 0, near[:0])
+	j := newEvaluator(f, day, 0, near[:0])
 	// A turnout ignores corrections and claims; see [Turnout].
 	for i := range j.near {
 		j.near[i].fix = Corrections{}
@@ -161,9 +161,9 @@ func (f *JudgeInput) OwnTurnouts(day Day) OwnTurnouts {
 	return j.turnouts(j.sequence(seen, buffer[:0]))
 }
 
-// turnouts is like [JudgeInput.OwnTurnouts], for a caller that already has the steps. They must include neither claims
+// turnouts is like [EvalInput.OwnTurnouts], for a caller that already has the steps. They must include neither claims
 // nor corrections.
-func (j *judge) turnouts(steps []step) (own OwnTurnouts) {
+func (j *evaluator) turnouts(steps []step) (own OwnTurnouts) {
 	for i, h := range j.today {
 		own[i] = Turnout{Session: uint8(i + 1), AbsentFrom: h.AbsentFrom, Members: 1}
 		first := slices.IndexFunc(steps, func(x step) bool { return j.arrives(x, j.first+i) })
@@ -210,12 +210,12 @@ func (all Turnouts) index(session uint8, absentFrom Minute) int {
 }
 
 // Classes returns the groups of the person on a day that are classes on that day, ascending.
-func (f *JudgeInput) Classes(day Day) []uint64 {
+func (f *EvalInput) Classes(day Day) []uint64 {
 	return slices.DeleteFunc(f.GroupsOn(day), func(g uint64) bool { return f.isDepartment(day, g) })
 }
 
 // MainGroups returns the classes of the person on a day, or all groups of a person without a class, ascending.
-func (f *JudgeInput) MainGroups(day Day) []uint64 {
+func (f *EvalInput) MainGroups(day Day) []uint64 {
 	if classes := f.Classes(day); len(classes) > 0 {
 		return classes
 	}
@@ -223,6 +223,6 @@ func (f *JudgeInput) MainGroups(day Day) []uint64 {
 }
 
 // InClass reports whether, on the given day, the group is a class and the person is a member of it.
-func (f *JudgeInput) InClass(day Day, group uint64) bool {
+func (f *EvalInput) InClass(day Day, group uint64) bool {
 	return f.InAny(day, group) && !f.isDepartment(day, group)
 }

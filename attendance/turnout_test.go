@@ -42,7 +42,7 @@ func TestTurnoutCountsOnlyRecordedPunctualCheckIns(t *testing.T) {
 func TestTurnoutsKeepOtherHoursApart(t *testing.T) {
 	early, late := story(t, oneSession, "in 06:50"), story(t, nightShift, "out 06:50")
 	var all Turnouts
-	for _, f := range []JudgeInput{early, late, early, late, late} {
+	for _, f := range []EvalInput{early, late, early, late, late} {
 		all.Add(f.OwnTurnouts(storyDay))
 	}
 
@@ -111,7 +111,7 @@ func TestRollCallWithoutObservationsStatesAbsences(t *testing.T) {
 }
 
 func TestDepartmentIsNoClassOnItsDays(t *testing.T) {
-	f := JudgeInput{
+	f := EvalInput{
 		Groups:      map[uint64]DaySet{1: {{10, 20}}, 2: {{20, 30}}, 3: {{10, 30}}},
 		Departments: []uint64{3},
 		OtherKind:   map[uint64]DaySet{3: {{0, 12}}},
@@ -125,7 +125,7 @@ func TestDepartmentIsNoClassOnItsDays(t *testing.T) {
 
 func TestUnknownAbsenceIsLeftOutOfTheRate(t *testing.T) {
 	var totals Totals
-	totals.Add(Verdict{Marks: []Mark{{Code: Present}, {Code: Unknown}}}.Letters(), Letters{Absent})
+	totals.Add(DayResult{Marks: []Mark{{Code: Present}, {Code: Unknown}}}.Codes(), DayCodes{Absent})
 	if totals[Unknown].Days() != 0.5 || totals.Absences().Days() != 1 || totals.Rate(100) != 67 {
 		t.Errorf("totals = %v, with a rate of %d", totals, totals.Rate(100))
 	}

@@ -177,18 +177,18 @@ var sexNames = map[Sex]string{0: "", Male: "male", Female: "female"}
 
 // User is a person.
 type User struct {
-	ID           uint64
-	Name         string
-	Nickname     string // such as "Bu Dewi"; "" for none. See [User.CalledName].
-	Sex          Sex
-	Role         Role
-	Active       bool
-	NonTeaching  bool   // the user has the role Teacher, and enters no lessons: a clerk, or the watchman
-	Erased       bool   // see [User.Erase]
-	Removed      bool   // the person was entered by mistake; see [RemoveUser]
-	SessionEpoch uint64 // sessions signed with a lower epoch are invalid
-	CreatedAt    Millis
-	UpdatedAt    Millis
+	ID          uint64
+	Name        string
+	Nickname    string // such as "Bu Dewi"; "" for none. See [User.CalledName].
+	Sex         Sex
+	Role        Role
+	Active      bool
+	NonTeaching bool   // the user has the role Teacher, and enters no lessons: a clerk, or the watchman
+	Erased      bool   // see [User.Erase]
+	Removed     bool   // the person was entered by mistake; see [RemoveUser]
+	SignInEpoch uint64 // sessions signed with a lower epoch are invalid
+	CreatedAt   Millis
+	UpdatedAt   Millis
 
 	// LastDay is the last day of an account that ends by itself; 0 for none. While it is set, it alone determines
 	// Active; see [User.IsActiveOn].
@@ -275,8 +275,8 @@ func (t Token) CanPair(now, setBack Millis) bool {
 	return !t.Revoked && t.PairBy != 0 && now+setBack < t.PairBy+t.SetBack
 }
 
-// SessionSecret is the name of the secret that signs sessions.
-const SessionSecret = "session"
+// SignInSecret is the name of the secret that signs sessions.
+const SignInSecret = "session"
 
 // Secret is a key that nodes share, such as the one that signs sessions. The previous value stays
 // valid until it is dropped.

@@ -25,12 +25,12 @@ type RotateSecret struct {
 	DropPrevious bool
 }
 
-// BumpSessionEpoch is the command that ends the login sessions of a user, or of all users (UserID 0). If it specifies a
+// BumpSignInEpoch is the command that ends the login sessions of a user, or of all users (UserID 0). If it specifies a
 // user other than the sender, it also forgets which phones that user checks in with ([Phones]).
-type BumpSessionEpoch struct{ UserID uint64 }
+type BumpSignInEpoch struct{ UserID uint64 }
 
-// ExportMark reports that an export target, such as an SQL database, has received the events up to the number Seq.
-type ExportMark struct {
+// PutWatermark reports that an export target, such as an SQL database, has received the events up to the number Seq.
+type PutWatermark struct {
 	Target  string
 	Seq     uint64
 	Retired bool // the target is removed and no longer delays the deletion of events
@@ -87,9 +87,9 @@ func (b RotateSecret) check() error {
 	return nil
 }
 
-func (BumpSessionEpoch) check() error { return nil }
+func (BumpSignInEpoch) check() error { return nil }
 
-func (b ExportMark) check() error {
+func (b PutWatermark) check() error {
 	if b.Target == "" || len(b.Target) > MaxTarget || !printable(b.Target) {
 		return fmt.Errorf("export target needs 1 … %d printable ASCII characters", MaxTarget)
 	}

@@ -207,7 +207,7 @@ func (c Command) wire() (*pb.Command, error) {
 	w := &pb.Command{
 		Op: pb.Op(c.Body.Op()), PrincipalKind: uint32(c.Principal.Kind), PrincipalId: c.Principal.ID,
 		Key: c.Key, NodeId: c.Node, Body: body, TokenId: c.APIToken, Act: c.Act.wire(),
-		SenderRole: uint32(c.Sender.Role), SenderSession: uint64(c.Sender.Session),
+		SenderRole: uint32(c.Sender.Role), SenderSession: uint64(c.Sender.SignIn),
 		SenderEpoch: c.Sender.Epoch, SenderGlobal: c.Sender.Global, SenderSecret: c.Sender.Secret,
 	}
 	if n := proto.Size(w); n > maxBytesOf(c.Body) {
@@ -244,7 +244,7 @@ func fromWire(w *pb.Command) (Command, error) {
 		Principal: Principal{Kind: PrincipalKind(w.PrincipalKind), ID: w.PrincipalId},
 		Key:       w.Key, Node: w.NodeId, Body: body, APIToken: w.TokenId, Act: act,
 		Sender: Sender{
-			Role: Role(w.SenderRole), Session: SessionID(w.SenderSession),
+			Role: Role(w.SenderRole), SignIn: SignInID(w.SenderSession),
 			Epoch: w.SenderEpoch, Global: w.SenderGlobal, Secret: w.SenderSecret,
 		},
 	}

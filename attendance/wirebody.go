@@ -87,11 +87,11 @@ var decoders = map[Op]func([]byte) (Body, error){
 	OpRotateSecret: decoder(func(m *pb.RotateSecret) (Body, error) {
 		return RotateSecret{Name: m.Name, Value: m.Value, DropPrevious: m.DropPrevious}, nil
 	}),
-	OpBumpSessionEpoch: decoder(func(m *pb.BumpSessionEpoch) (Body, error) {
-		return BumpSessionEpoch{UserID: m.UserId}, nil
+	OpBumpSignInEpoch: decoder(func(m *pb.BumpSessionEpoch) (Body, error) {
+		return BumpSignInEpoch{UserID: m.UserId}, nil
 	}),
-	OpExportMark: decoder(func(m *pb.ExportMark) (Body, error) {
-		return ExportMark{Target: m.Target, Seq: m.Seq, Retired: m.Retired}, nil
+	OpPutWatermark: decoder(func(m *pb.ExportMark) (Body, error) {
+		return PutWatermark{Target: m.Target, Seq: m.Seq, Retired: m.Retired}, nil
 	}),
 	OpResolve: decoder(func(m *pb.Resolve) (Body, error) {
 		return Resolve{Seq: m.Seq, Accept: m.Accept, Note: m.Note, At: Millis(m.AtMs)}, nil
@@ -130,8 +130,8 @@ var decoders = map[Op]func([]byte) (Body, error){
 	}),
 	OpUndoPromotion: decoder(func(m *pb.UndoPromotion) (Body, error) { return UndoPromotion{From: m.From}, nil }),
 	OpBeginDay:      decoder(func(*pb.BeginDay) (Body, error) { return BeginDay{}, nil }),
-	OpListSession:   decoder(func(m *pb.Session) (Body, error) { return ListSession(signInOf(m)), nil }),
-	OpEndSession:    decoder(func(m *pb.Session) (Body, error) { return EndSession(signInOf(m)), nil }),
+	OpListSignIn:    decoder(func(m *pb.Session) (Body, error) { return ListSignIn(signInOf(m)), nil }),
+	OpEndSignIn:     decoder(func(m *pb.Session) (Body, error) { return EndSignIn(signInOf(m)), nil }),
 	OpEraseUser:     decoder(func(m *pb.EraseUser) (Body, error) { return EraseUser{UserID: m.UserId}, nil }),
 	OpRemoveUser:    decoder(func(m *pb.RemoveUser) (Body, error) { return RemoveUser{UserID: m.UserId}, nil }),
 	OpPutFact: decoder(func(m *pb.PutFact) (Body, error) {
@@ -159,14 +159,14 @@ var decoders = map[Op]func([]byte) (Body, error){
 		lines, err := linesOf(m.Lines)
 		return DecideLines{MachineID: m.MachineId, Accept: m.Accept, Lines: lines, Shift: Millis(m.ShiftMs)}, err
 	}),
-	OpPutBatch:       decoder(decodeBatch),
-	OpPutShift:       decoder(decodeShift),
-	OpPutRoll:        decoder(decodeRoll),
-	OpReplaceSecrets: decoder(decodeReplaceSecrets),
-	OpPutClockRun:    decoder(decodeClockRun),
-	OpPutPhotoPart:   decoder(decodePhotoPart),
-	OpPutPhoto:       decoder(decodePhoto),
-	OpUndo:           decoder(decodeUndo),
+	OpPutBatch:          decoder(decodeBatch),
+	OpPutTimeCorrection: decoder(decodeTimeCorrection),
+	OpPutRoll:           decoder(decodeRoll),
+	OpReplaceSecrets:    decoder(decodeReplaceSecrets),
+	OpPutClockRun:       decoder(decodeClockRun),
+	OpPutPhotoPart:      decoder(decodePhotoPart),
+	OpPutPhoto:          decoder(decodePhoto),
+	OpUndo:              decoder(decodeUndo),
 	OpPutItem: decoder(func(m *pb.PutItem) (Body, error) {
 		return PutItem{Name: m.Name, Value: m.Value, Compare: m.Compare, Version: m.Version}, nil
 	}),
@@ -201,7 +201,7 @@ func linesOf(all []*pb.Line) (lines []MachineLine, err error) {
 
 func signInOf(m *pb.Session) SignIn {
 	return SignIn{
-		UserID: m.UserId, ID: SessionID(m.Id), Epoch: m.Epoch, Global: m.Global,
+		UserID: m.UserId, ID: SignInID(m.Id), Epoch: m.Epoch, Global: m.Global,
 		Issued: Millis(m.IssuedMs), Expires: Millis(m.ExpiresMs), Device: m.Device,
 	}
 }
@@ -300,9 +300,9 @@ func (b RotateSecret) wire() message {
 	return &pb.RotateSecret{Name: b.Name, Value: b.Value, DropPrevious: b.DropPrevious}
 }
 
-func (b BumpSessionEpoch) wire() message { return &pb.BumpSessionEpoch{UserId: b.UserID} }
+func (b BumpSignInEpoch) wire() message { return &pb.BumpSessionEpoch{UserId: b.UserID} }
 
-func (b ExportMark) wire() message {
+func (b PutWatermark) wire() message {
 	return &pb.ExportMark{Target: b.Target, Seq: b.Seq, Retired: b.Retired}
 }
 
@@ -342,14 +342,14 @@ func (b Promote) wire() message {
 func (b UndoPromotion) wire() message { return &pb.UndoPromotion{From: b.From} }
 func (BeginDay) wire() message        { return &pb.BeginDay{} }
 
-func (b ListSession) wire() message {
+func (b ListSignIn) wire() message {
 	return &pb.Session{
 		UserId: b.UserID, Id: uint64(b.ID), Epoch: b.Epoch, Global: b.Global,
 		IssuedMs: int64(b.Issued), ExpiresMs: int64(b.Expires), Device: b.Device,
 	}
 }
 
-func (b EndSession) wire() message { return ListSession(b).wire() }
+func (b EndSignIn) wire() message { return ListSignIn(b).wire() }
 
 func (b PutFact) wire() message { return &pb.PutFact{Fact: Fact(b).Encode()} }
 

@@ -24,8 +24,8 @@ type Work struct {
 	// afterwards, unless leave covers the end of the session.
 	Running, NoCheckOut bool
 
-	// Mark is the result that [Judge] would return if the inferred directions were stored. Its code means nothing on a
-	// day off.
+	// Mark is the result that [Evaluate] would return if the inferred directions were stored. Its code means nothing on
+	// a day off.
 	Mark Mark
 
 	// Inferred and Uncounted list the check-ins that staff should verify. An inferred check-in counts in the opposite
@@ -54,8 +54,8 @@ func (m *WorkMinutes) Add(more WorkMinutes) {
 	m.Early += more.Early
 }
 
-// Count returns the minutes that the session adds to a timesheet. m is the session's result from [Judge], or the zero
-// value if the person is in no group on that day.
+// Count returns the minutes that the session adds to a timesheet. m is the session's result from [Evaluate], or the
+// zero value if the person is in no group on that day.
 func (w Work) Count(m Mark) WorkMinutes {
 	if m.Code.IsAttending() {
 		// The early departure follows the inferred directions, like the stays.
@@ -65,9 +65,9 @@ func (w Work) Count(m Mark) WorkMinutes {
 }
 
 // MinutesOn returns the minutes of a person in all sessions of a day. It needs the same facts as Worked.
-func MinutesOn(f JudgeInput, day Day, asOf Millis) (sum WorkMinutes) {
+func MinutesOn(f EvalInput, day Day, asOf Millis) (sum WorkMinutes) {
 	var marks [MaxSessions]Mark
-	copy(marks[:], Judge(f, day, asOf).Marks)
+	copy(marks[:], Evaluate(f, day, asOf).Marks)
 	for i, w := range Worked(f, day, asOf) {
 		sum.Add(w.Count(marks[i]))
 	}
@@ -75,11 +75,11 @@ func MinutesOn(f JudgeInput, day Day, asOf Millis) (sum WorkMinutes) {
 }
 
 // Worked returns one Work for each of a person's sessions on a day, or a single Work for a day without school. It uses
-// the same check-ins and corrections as [Judge], and counts the stays that have ended by asOf. f must also cover the
+// the same check-ins and corrections as [Evaluate], and counts the stays that have ended by asOf. f must also cover the
 // two previous days.
 //
-// From RollHoursEdition on, saving a roll call at school counts as a check-in; see [JudgeInput.ArrivalByRoll].
-func Worked(f JudgeInput, day Day, asOf Millis) []Work {
+// From RollHoursEdition on, saving a roll call at school counts as a check-in; see [EvalInput.ArrivalByRoll].
+func Worked(f EvalInput, day Day, asOf Millis) []Work {
 	if f.Edition(day) >= RollHoursEdition {
 		f = withRollArrivals(f, day, asOf)
 	}
@@ -115,7 +115,7 @@ func Worked(f JudgeInput, day Day, asOf Millis) []Work {
 
 // NotesOn returns the approved leave notes for a session, with their hours on that day. The note that determines the
 // attendance code comes first. Any other note without hours is omitted.
-func (f *JudgeInput) NotesOn(day Day, session uint8) (all []Note) {
+func (f *EvalInput) NotesOn(day Day, session uint8) (all []Note) {
 	var excuse Note
 	if sessions := f.Sessions(day); session > 0 && int(session) <= len(sessions) {
 		excuse = f.Leave(DatedSession{day, session, sessions[session-1]}).Excuse
@@ -179,7 +179,7 @@ func (s *stopwatch) result(isOver bool) Work {
 //
 // For a step x, x.of is the set of sessions for which x counts, and x.corrected is the session whose correction
 // supplies the time. fix contains the corrections of session i.
-func (j *judge) workFor(i int, steps []step, counted Millis) Work {
+func (j *evaluator) workFor(i int, steps []step, counted Millis) Work {
 	session := &j.near[i]
 	fix := &session.fix
 	if fix.Code == Absent || (fix.in.Set && !fix.in.isTime()) {
@@ -224,7 +224,7 @@ func (j *judge) workFor(i int, steps []step, counted Millis) Work {
 
 // endByLeave ends a stay without a check-out at the moment when leave for the rest of the session j.today[i] began. For
 // example, a teacher who is sent home at 10:00 has worked until 10:00.
-func (j *judge) endByLeave(watch *stopwatch, i int) {
+func (j *evaluator) endByLeave(watch *stopwatch, i int) {
 	leave := j.leave(i)
 	if from, ok := leave.departure(); ok && j.minute(watch.came) <= from && from <= j.minute(j.asOf) {
 		at := j.Zone.At(j.day, from)
@@ -233,7 +233,7 @@ func (j *judge) endByLeave(watch *stopwatch, i int) {
 }
 
 // endFor returns the time until which a stay that ends with out counts for session i.
-func (j *judge) endFor(i int, out step) Millis {
+func (j *evaluator) endFor(i int, out step) Millis {
 	if out.of.has(i + 1) {
 		return min(out.At, j.Zone.At(j.day, j.near[i+1].starts()))
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // toldWork returns the work of a day, such as "05:05 / 00:00 missing".
-func toldWork(f JudgeInput, day Day, asOf Millis) string {
+func toldWork(f EvalInput, day Day, asOf Millis) string {
 	var all []string
 	for _, w := range Worked(f, day, asOf) {
 		text := w.Minutes().String()
@@ -137,7 +137,7 @@ func TestHoursWorkedAreRealTimeWithoutSeconds(t *testing.T) {
 		if errDay != nil || err != nil {
 			t.Fatal(errDay, err)
 		}
-		f := JudgeInput{
+		f := EvalInput{
 			Zone: zone, Entered: []Fact{{Content: SpecialDay{Dates: Dates{day, day}, Sessions: nightShift}}},
 			Records: []Sighting{{Kind: In, At: zone.At(day, 22*60) + 59_000}, {Kind: Out, At: zone.At(day, 30*60)}},
 		}
@@ -151,7 +151,7 @@ func TestNoMinuteIsWorkedTwice(t *testing.T) {
 	dayAndNight := []Hours{NewHours(7*60, 12*60), NewHours(19*60, 30*60)}
 	anyDay := rapid.SampledFrom([][]Hours{nil, oneSession, twoSessions, nightShift, dayAndNight})
 	rapid.Check(t, func(t *rapid.T) {
-		f := JudgeInput{Zone: DefaultParams().Zone, Groups: map[uint64]DaySet{1: {Always()}}}
+		f := EvalInput{Zone: DefaultParams().Zone, Groups: map[uint64]DaySet{1: {Always()}}}
 		for day := storyDay - 1; day <= storyDay+2; day++ {
 			sessions := anyDay.Draw(t, "hours")
 			f.Entered = append(f.Entered, Fact{Content: SpecialDay{Dates: Dates{day, day}, Sessions: sessions}})

@@ -20,15 +20,16 @@ import (
 // applicant, and adds it as a non-voter. A member without a leader sends the same request to find out whether it was
 // removed (removal.go).
 
-// verdict is the leader's response to an application. The values are sent over the network, and must never change.
-type verdict uint8
+// admissionResult is the leader's response to an application. The values are sent over the network, and must never
+// change.
+type admissionResult uint8
 
 const (
-	admitted  verdict = 0
-	elsewhere verdict = 1 // retry at admission.leader
-	later     verdict = 2 // retry later
-	refused   verdict = 3 // a retry cannot help until an operator acts
-	removed   verdict = 4 // the sender was a member and is not one any more
+	admitted  admissionResult = 0
+	elsewhere admissionResult = 1 // retry at admission.leader
+	later     admissionResult = 2 // retry later
+	refused   admissionResult = 3 // a retry cannot help until an operator acts
+	removed   admissionResult = 4 // the sender was a member and is not one any more
 )
 
 // application is a request for admission. The sender's server id comes from its connection, not from the request.
@@ -40,7 +41,7 @@ type application struct {
 
 // admission is the response to an application.
 type admission struct {
-	verdict verdict
+	result  admissionResult
 	reason  string           // why the node was not admitted, for its log
 	leader  transport.Target // where to retry, if the verdict is elsewhere
 	cluster attendance.ClusterID
@@ -73,7 +74,7 @@ func decodeApplication(b []byte) (application, error) {
 func (a admission) encode() []byte {
 	w := attendance.NewWriter(nil)
 	w.Uint(1)
-	w.Uint(uint64(a.verdict))
+	w.Uint(uint64(a.result))
 	w.String(a.reason)
 	w.String(a.leader.ID)
 	w.String(a.leader.Addr)
@@ -89,7 +90,10 @@ func decodeAdmission(b []byte) (admission, error) {
 	}
 	r := attendance.NewReader(sections[0])
 	r.Version(1)
-	a := admission{verdict: verdict(r.Uint8()), reason: r.String(), leader: transport.Target{ID: r.String(), Addr: r.String()}}
+	a := admission{
+		result: admissionResult(r.Uint8()), reason: r.String(),
+		leader: transport.Target{ID: r.String(), Addr: r.String()},
+	}
 	id := r.Bytes()
 	a.epoch = r.Uint()
 	if err := r.Err(); err != nil {
@@ -132,7 +136,7 @@ func (n *Node) serveAdmit(ctx context.Context, peer transport.Peer, body []byte)
 // membership of a sender that already has a cluster id.
 func (n *Node) decideAdmission(ctx context.Context, peer transport.Peer, a application) admission {
 	if to, known := n.leaderTarget(); known {
-		return admission{verdict: elsewhere, leader: to}
+		return admission{result: elsewhere, leader: to}
 	}
 	if peer.ClusterID != "" {
 		return n.confirmMember(ctx, peer.ID)
@@ -142,9 +146,9 @@ func (n *Node) decideAdmission(ctx context.Context, peer transport.Peer, a appli
 	var permanent *refusal
 	switch {
 	case errors.As(err, &permanent):
-		out.verdict, out.reason = refused, permanent.reason
+		out.result, out.reason = refused, permanent.reason
 	case err != nil:
-		out.verdict, out.reason = later, err.Error()
+		out.result, out.reason = later, err.Error()
 	}
 	return out
 }
@@ -158,23 +162,23 @@ func (r *refusal) Error() string { return r.reason }
 // server permanently, so it requires a fresh proof of leadership and a committed removal.
 func (n *Node) confirmMember(ctx context.Context, id string) admission {
 	if _, err := n.leaderIndex(ctx, false, witness{}); err != nil {
-		return admission{verdict: later, reason: err.Error()}
+		return admission{result: later, reason: err.Error()}
 	}
 	c, err := n.configuration()
 	if err != nil {
-		return admission{verdict: later, reason: err.Error()}
+		return admission{result: later, reason: err.Error()}
 	}
 	if _, member := c.find(id); member {
-		return admission{verdict: admitted, cluster: n.clusterID(), epoch: n.epoch.Load()}
+		return admission{result: admitted, cluster: n.clusterID(), epoch: n.epoch.Load()}
 	}
 	applied, err := n.appliedConfiguration()
 	if err != nil {
-		return admission{verdict: later, reason: err.Error()}
+		return admission{result: later, reason: err.Error()}
 	}
 	if _, member := applied.find(id); member {
-		return admission{verdict: later, reason: "a change of the members is in progress"}
+		return admission{result: later, reason: "a change of the members is in progress"}
 	}
-	return admission{verdict: removed}
+	return admission{result: removed}
 }
 
 // appliedConfiguration returns the configuration in the state, which is committed.
@@ -288,7 +292,7 @@ func (n *Node) apply(ctx context.Context, to transport.Target) (admission, error
 		}
 		a, err := decodeAdmission(raw)
 		// Only the first redirect is followed.
-		if err != nil || a.verdict != elsewhere || hop > 0 {
+		if err != nil || a.result != elsewhere || hop > 0 {
 			a.leader = to
 			return a, err
 		}
@@ -332,7 +336,7 @@ func (p *applicant) apply(ctx context.Context, n *Node, seen []gossip.Member) (a
 	case err != nil:
 		p.explain(n, err.Error())
 	// Accept the admission only to the cluster that gossip has announced.
-	case a.verdict == admitted && clusters[a.cluster.String()]:
+	case a.result == admitted && clusters[a.cluster.String()]:
 		return a, true
 	case a.reason != "":
 		p.explain(n, a.reason)

@@ -130,7 +130,8 @@ func TestMembershipMessagesRoundTrip(t *testing.T) {
 		t.Errorf("%+v, %v", got, err)
 	}
 	response := admission{
-		verdict: elsewhere, reason: "because", leader: transport.Target{ID: "n1-1", Addr: "a:1"}, cluster: attendance.ClusterID{1, 2}, epoch: 7,
+		result: elsewhere, reason: "because", leader: transport.Target{ID: "n1-1", Addr: "a:1"},
+		cluster: attendance.ClusterID{1, 2}, epoch: 7,
 	}
 	if got, err := decodeAdmission(response.encode()); err != nil || got != response {
 		t.Errorf("%+v, %v", got, err)

@@ -44,7 +44,7 @@ func TestLargestClosingSurvivesAFailoverAndARestore(t *testing.T) {
 		Month:   december, Revision: 1, Name: "Guru", Edition: attendance.Edition, HasMinutes: true,
 	}
 	line := attendance.Line{
-		Days:    slices.Repeat([]attendance.Letters{{attendance.Late}}, 31),
+		Days:    slices.Repeat([]attendance.DayCodes{{attendance.Late}}, 31),
 		Minutes: attendance.WorkMinutes{Worked: minutes, Late: minutes, Early: minutes},
 	}
 	for range attendance.MaxLines {

@@ -113,9 +113,9 @@ func (g *group) restartWith(f *faults.Faults, ahead time.Duration) *Node {
 	return g.nodes[0]
 }
 
-func (g *group) shifts() (all []attendance.Shift) {
+func (g *group) timeCorrections() (all []attendance.TimeCorrection) {
 	err := g.nodes[0].state.View(func(tx *store.ReadTx) (err error) {
-		all, err = tx.Shifts()
+		all, err = tx.TimeCorrections()
 		return err
 	})
 	if err != nil {
@@ -167,17 +167,20 @@ func TestTimeSourceGivesTheCheckInsSinceTheStartTheirTime(t *testing.T) {
 		return at != 0 && time.Since(at.Time()).Abs() < time.Since(before)+time.Second
 	})
 	g.wantRightTime(0, 3, "after")
-	if g.arrival(1) != first || len(g.shifts()) != 0 {
-		t.Errorf("the record from before the start has moved, or shifts are left: %+v", g.shifts())
+	if g.arrival(1) != first || len(g.timeCorrections()) != 0 {
+		t.Errorf("the record from before the start has moved, or shifts are left: %+v", g.timeCorrections())
 	}
 }
 
 // awaitOneOffer waits for a proposed time correction of the given size, and fails if user 2's record has moved.
 func (g *group) awaitOneOffer(by time.Duration, arrival attendance.Millis) {
 	g.t.Helper()
-	g.await("a shift is offered or done", func() bool { return len(g.shifts()) > 0 || g.arrival(2) != arrival })
-	all := g.shifts()
-	if len(all) != 1 || all[0].State != attendance.ShiftOffered || (all[0].By.Duration()-by).Abs() > time.Second {
+	g.await("a shift is offered or done", func() bool {
+		return len(g.timeCorrections()) > 0 || g.arrival(2) != arrival
+	})
+	all := g.timeCorrections()
+	if len(all) != 1 || all[0].State != attendance.TimeCorrectionOffered ||
+		(all[0].By.Duration()-by).Abs() > time.Second {
 		g.t.Errorf("shifts %+v, want an offer of %s", all, by)
 	}
 	if got := g.arrival(2); got != arrival {
@@ -210,9 +213,9 @@ func TestFixingAFastClockProposesACorrection(t *testing.T) {
 			g.restartWith(f, fast)
 			g.checkIn(0, 2, "fast")
 			setRight(g, f)
-			g.await("a shift is offered", func() bool { return len(g.shifts()) == 1 })
+			g.await("a shift is offered", func() bool { return len(g.timeCorrections()) == 1 })
 			g.wantRightTime(0, 3, "after")
-			if s := g.shifts()[0]; s.State != attendance.ShiftOffered || s.By >= 0 {
+			if s := g.timeCorrections()[0]; s.State != attendance.TimeCorrectionOffered || s.By >= 0 {
 				t.Errorf("shift %+v", s)
 			}
 		})
@@ -234,7 +237,7 @@ func TestStepBackAfterWeeksProposesCorrectingTheLastWeek(t *testing.T) {
 
 	f.Set(faults.State{ClockSeconds: -2 * 3600})
 	g.awaitOneOffer(-2*time.Hour, arrival)
-	if s := g.shifts()[0]; s.Until-s.From != maxShifted {
+	if s := g.timeCorrections()[0]; s.Until-s.From != maxShifted {
 		t.Errorf("the offer covers %s", (s.Until - s.From).Duration())
 	}
 }
@@ -264,7 +267,7 @@ func TestClockThatIsSetAheadOnlyProposesACorrection(t *testing.T) {
 		f.Set(faults.State{ClockSeconds: seconds})
 		g.await("the offer follows the clock", func() bool {
 			var by attendance.Millis
-			for _, s := range g.shifts() {
+			for _, s := range g.timeCorrections() {
 				by += s.By
 			}
 			return (by.Duration() - time.Duration(seconds)*time.Second).Abs() < time.Second
@@ -273,8 +276,8 @@ func TestClockThatIsSetAheadOnlyProposesACorrection(t *testing.T) {
 	awaitOffer(24 * 3600)
 	awaitOffer(15 * 3600)
 	awaitOffer(0)
-	if g.arrival(2) != first || len(g.shifts()) != 0 {
-		t.Errorf("the record has moved, or shifts are left: %+v", g.shifts())
+	if g.arrival(2) != first || len(g.timeCorrections()) != 0 {
+		t.Errorf("the record has moved, or shifts are left: %+v", g.timeCorrections())
 	}
 }
 
@@ -290,7 +293,7 @@ func TestClockThatIsALittleBehindIsFollowedAtOnce(t *testing.T) {
 func TestRestoreKeepsTheTimeAlthoughTheLeadersClockIsWrong(t *testing.T) {
 	t.Parallel()
 	backup, _ := newBackup(t)
-	g, all := newFaultyGroup(t, newSessionKeys)
+	g, all := newFaultyGroup(t, newSignInKeys)
 	g.awaitAllVoters()
 	leader := g.leader()
 	n := g.nodes[leader]
@@ -308,7 +311,7 @@ func TestRestoreInAnotherYearPutsTheTimeInDoubt(t *testing.T) {
 	t.Parallel()
 	backup, _ := newBackup(t)
 	late := func(_ int, c *Config) { c.Clock = skewedClock{by: 11 * 365 * 24 * time.Hour} }
-	g := newGroup(t, 1, noSeeds, newSessionKeys, late)
+	g := newGroup(t, 1, noSeeds, newSignInKeys, late)
 	g.startAll()
 	g.await("the cluster is founded", g.nodes[0].leader.isFounded)
 	done, err := g.restore(0, backup)
@@ -415,7 +418,7 @@ func TestNonVoterSharesTheDoubtOfItsLeader(t *testing.T) {
 	g.checkIn(1, 2, "after")
 }
 
-func (g *group) countShifted(s attendance.Shift) (count int) {
+func (g *group) countShifted(s attendance.TimeCorrection) (count int) {
 	if err := g.nodes[0].state.View(func(tx *store.ReadTx) error {
 		for _, err := range tx.Shifted(s) {
 			if err != nil {

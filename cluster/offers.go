@@ -16,7 +16,8 @@ import (
 //
 //   - A step is a jump of the time by more than attendance.MaxDrift.
 //   - A run (attendance.ClockRun) is a period without a step or a restart. All its timestamps have the same error.
-//   - A shift (attendance.Shift) is a time correction. It moves the times between From and Until by the amount By.
+//   - A shift (attendance.TimeCorrection) is a time correction. It moves the times between From and Until by the amount
+//     By.
 //   - A run is checked if a time source, such as NTP, or a person has confirmed its time.
 //   - An offer is a shift that an administrator must accept or decline. If By is 0, it suggests no amount.
 //
@@ -30,11 +31,11 @@ const maxShifted = 7 * attendance.DayMillis
 // isDrift reports whether a difference between two times is too small to count as a step.
 func isDrift(d attendance.Millis) bool { return d.Abs() <= attendance.MaxDrift }
 
-// Shifts returns the time corrections that were proposed or in progress when the clock was last adjusted. It returns a
-// cached slice without reading the database. The caller must not modify the slice.
-func (n *Node) Shifts() []attendance.Shift {
-	if shifts := n.shifts.Load(); shifts != nil {
-		return *shifts
+// TimeCorrections returns the time corrections that were proposed or in progress when the clock was last adjusted. It
+// returns a cached slice without reading the database. The caller must not modify the slice.
+func (n *Node) TimeCorrections() []attendance.TimeCorrection {
+	if corrections := n.corrections.Load(); corrections != nil {
+		return *corrections
 	}
 	return nil
 }
@@ -73,32 +74,34 @@ func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Ste
 
 	// Propose the corrections. If the servers started with a time before the last stored time, the previous run was
 	// ahead.
-	shift := step.Shift
+	correction := step.TimeCorrection
 	if next.IsBehind() {
-		shift = shiftBeforeStart(current, next)
+		correction = timeCorrectionBeforeStart(current, next)
 	}
-	if shift.By == 0 {
+	if correction.By == 0 {
 		return commands, nil
 	}
-	shifts, err := shiftsFor(tx, all, shift)
+	corrections, err := timeCorrectionsFor(tx, all, correction)
 	if err != nil {
 		return nil, err
 	}
-	for _, s := range shifts {
-		commands = append(commands, attendance.PutShift{Shift: s})
+	for _, s := range corrections {
+		commands = append(commands, attendance.PutTimeCorrection{TimeCorrection: s})
 	}
 	return commands, nil
 }
 
-// shiftBeforeStart returns the offer for the previous run, last, when the servers start with a time before the last
-// stored time.
+// timeCorrectionBeforeStart returns the offer for the previous run, last, when the servers start with a time before the
+// last stored time.
 //
 // The difference between these two times understates the error by the downtime. So if the difference roughly reverses
 // the step that began the previous run, the offer reverses that step exactly. For example, a clock is set ahead by
 // seven hours, and is correct again after a restart that takes one hour. The difference is six hours, but the offer is
 // minus seven hours.
-func shiftBeforeStart(last, next attendance.ClockRun) attendance.Shift {
-	s := attendance.Shift{First: last.First, By: next.Began - next.After, State: attendance.ShiftOffered}
+func timeCorrectionBeforeStart(last, next attendance.ClockRun) attendance.TimeCorrection {
+	s := attendance.TimeCorrection{
+		First: last.First, By: next.Began - next.After, State: attendance.TimeCorrectionOffered,
+	}
 	s.From, s.Until = last.Began, next.After+1
 	if last.Began == 0 { // Only the times after the start are wrong for certain.
 		s.From = next.Began
@@ -110,22 +113,24 @@ func shiftBeforeStart(last, next attendance.ClockRun) attendance.Shift {
 	return s
 }
 
-// shiftsFor returns all time corrections that follow from correcting the current run: amended open proposals, then
-// proposals for earlier runs, and then the given correction. It omits new corrections that would move nothing.
-func shiftsFor(tx *store.ReadTx, all attendance.ClockRuns, shift attendance.Shift) ([]attendance.Shift, error) {
-	shift.Last = tx.Meta().Seq
+// timeCorrectionsFor returns all time corrections that follow from correcting the current run: amended open proposals,
+// then proposals for earlier runs, and then the given correction. It omits new corrections that would move nothing.
+func timeCorrectionsFor(
+	tx *store.ReadTx, all attendance.ClockRuns, correction attendance.TimeCorrection,
+) ([]attendance.TimeCorrection, error) {
+	correction.Last = tx.Meta().Seq
 	// The correction begins no earlier than the current run. shift.First may be too low, because it was read before the
 	// node had applied all entries.
-	if shift.First != 0 {
-		shift.First = max(shift.First, all.Current().First)
+	if correction.First != 0 {
+		correction.First = max(correction.First, all.Current().First)
 	}
-	earlier, origin := shiftsBefore(all, shift, tx.Params().Zone)
-	shifts, err := amendOffers(tx, origin, shift)
+	earlier, origin := timeCorrectionsBefore(all, correction, tx.Params().Zone)
+	corrections, err := amendOffers(tx, origin, correction)
 	if err != nil {
 		return nil, err
 	}
 
-	for _, s := range withOfflineScans(append(slices.Clip(earlier), shift)) {
+	for _, s := range withOfflineScans(append(slices.Clip(earlier), correction)) {
 		s, ok, err := narrow(tx, s, origin)
 		if err != nil {
 			return nil, err
@@ -137,9 +142,9 @@ func shiftsFor(tx *store.ReadTx, all attendance.ClockRuns, shift attendance.Shif
 		if err != nil {
 			return nil, err
 		}
-		shifts = append(shifts, parts...)
+		corrections = append(corrections, parts...)
 	}
-	return shifts, nil
+	return corrections, nil
 }
 
 // splitQueued splits a time correction in two: a proposal for its first card scans, which were queued before a restart,
@@ -147,9 +152,9 @@ func shiftsFor(tx *store.ReadTx, all attendance.ClockRuns, shift attendance.Shif
 //
 // For example, a scan is queued on Tuesday at 15:20. On Wednesday, the server starts with its clock at Tuesday 15:20,
 // and decides the scan. That scan's time is correct, but Wednesday morning's scans wrongly show the same time.
-func splitQueued(tx *store.ReadTx, s attendance.Shift) ([]attendance.Shift, error) {
+func splitQueued(tx *store.ReadTx, s attendance.TimeCorrection) ([]attendance.TimeCorrection, error) {
 	queued := s
-	queued.Last, queued.State = 0, attendance.ShiftOffered
+	queued.Last, queued.State = 0, attendance.TimeCorrectionOffered
 	for e, err := range tx.Shifted(s) {
 		if err != nil {
 			return nil, err
@@ -168,13 +173,13 @@ func splitQueued(tx *store.ReadTx, s attendance.Shift) ([]attendance.Shift, erro
 			break
 		}
 		s.First = queued.Last + 1
-		return []attendance.Shift{queued, s}, nil
+		return []attendance.TimeCorrection{queued, s}, nil
 	}
 	// A correction that covers only queued scans always needs an administrator's consent.
 	if queued.Last != 0 {
-		s.State = attendance.ShiftOffered
+		s.State = attendance.TimeCorrectionOffered
 	}
-	return []attendance.Shift{s}, nil
+	return []attendance.TimeCorrection{s}, nil
 }
 
 // withOfflineScans returns the shifts of consecutive runs, with an additional offer for each restart between two of
@@ -183,10 +188,12 @@ func splitQueued(tx *store.ReadTx, s attendance.Shift) ([]attendance.Shift, erro
 // That offer covers the cards that a kiosk scanned while the servers were off. The kiosk dates these scans with the
 // time of the earlier run, but their events belong to the later run. They need a separate offer, because only one of
 // the two runs may be wrong.
-func withOfflineScans(chain []attendance.Shift) (all []attendance.Shift) {
+func withOfflineScans(chain []attendance.TimeCorrection) (all []attendance.TimeCorrection) {
 	for i, s := range chain {
 		if i > 0 {
-			kept := attendance.Shift{First: s.First, Last: s.Last, By: chain[i-1].By, State: attendance.ShiftOffered}
+			kept := attendance.TimeCorrection{
+				First: s.First, Last: s.Last, By: chain[i-1].By, State: attendance.TimeCorrectionOffered,
+			}
 			// Cover at most the hour before the later run began, up to the last whole second.
 			kept.From, kept.Until = max(chain[i-1].Until, s.From-attendance.HourMillis), s.From-s.From%1000
 			all = append(all, kept)
@@ -199,7 +206,9 @@ func withOfflineScans(chain []attendance.Shift) (all []attendance.Shift) {
 // narrow returns the part of a time correction that is worth proposing: at most the last maxShifted of its span, and
 // only the last hour if the machine seems to have been paused. origin is the run in which the error began. ok is false
 // if that part would move nothing.
-func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.ClockRun) (_ attendance.Shift, ok bool, err error) {
+func narrow(
+	tx *store.ReadTx, s attendance.TimeCorrection, origin attendance.ClockRun,
+) (_ attendance.TimeCorrection, ok bool, err error) {
 	if s.From < s.Until { // Round down, because some devices truncate the time of a scan to whole seconds.
 		s.From -= s.From % 1000
 	}
@@ -218,7 +227,7 @@ func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.ClockRun) (_
 		return s, ok, err
 	}
 
-	s.State, s.From = attendance.ShiftOffered, max(s.From, s.Until-attendance.HourMillis)
+	s.State, s.From = attendance.TimeCorrectionOffered, max(s.From, s.Until-attendance.HourMillis)
 	_, ok, err = tx.FirstShifted(s)
 	return s, ok, err
 }
@@ -227,7 +236,9 @@ func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.ClockRun) (_
 // correct until then. For example, a machine runs from 06:40 to 15:20, and its clock jumps ahead by 15 hours when it
 // resumes the next morning. Correcting the whole run would move the first day's scans into the night. first is the time
 // of the earliest event that s would move.
-func wasPaused(origin attendance.ClockRun, s attendance.Shift, first attendance.Millis, z attendance.Zone) bool {
+func wasPaused(
+	origin attendance.ClockRun, s attendance.TimeCorrection, first attendance.Millis, z attendance.Zone,
+) bool {
 	// The jump exceeds twelve hours, the run began with neither a backward step nor a stopped clock, and the correction
 	// would move events into the night.
 	return s.By > halfDay && origin.Step() >= 0 && !origin.MayHaveStoodStill(z) && movesIntoNight(first, s, z)
@@ -235,7 +246,7 @@ func wasPaused(origin attendance.ClockRun, s attendance.Shift, first attendance.
 
 // movesIntoNight reports whether the interval between from and s.Until includes 04:00 after the correction, but not
 // before it.
-func movesIntoNight(from attendance.Millis, s attendance.Shift, z attendance.Zone) bool {
+func movesIntoNight(from attendance.Millis, s attendance.TimeCorrection, z attendance.Zone) bool {
 	const night = 4 * attendance.HourMillis
 	hasNight := func(by attendance.Millis) bool {
 		first, _ := z.Day(from + by - night)
@@ -245,18 +256,18 @@ func movesIntoNight(from attendance.Millis, s attendance.Shift, z attendance.Zon
 	return hasNight(s.By) && !hasNight(0)
 }
 
-// shiftsBefore returns proposed corrections for the earlier runs that may share the current run's error, oldest first.
-// It searches back across restarts, to the last step or confirmed time. origin is the run whose step introduced the
-// error, or else the current run.
+// timeCorrectionsBefore returns proposed corrections for the earlier runs that may share the current run's error,
+// oldest first. It searches back across restarts, to the last step or confirmed time. origin is the run whose step
+// introduced the error, or else the current run.
 //
 // For example, on Tuesday a PC starts with its clock at Monday 15:20, and restarts at 15:23. The clock is then set
 // ahead by 15 hours. The run from 15:20 gets the same proposal. Monday morning's run gets no proposal, because its
 // clock had kept running overnight.
-func shiftsBefore(
-	all attendance.ClockRuns, shift attendance.Shift, z attendance.Zone,
-) (offers []attendance.Shift, origin attendance.ClockRun) {
-	if !isDrift(all.Current().Began - shift.From) { // The run is not stored, or shift covers only its end.
-		return nil, attendance.ClockRun{Began: shift.From, After: shift.From}
+func timeCorrectionsBefore(
+	all attendance.ClockRuns, correction attendance.TimeCorrection, z attendance.Zone,
+) (offers []attendance.TimeCorrection, origin attendance.ClockRun) {
+	if !isDrift(all.Current().Began - correction.From) { // The run is not stored, or shift covers only its end.
+		return nil, attendance.ClockRun{Began: correction.From, After: correction.From}
 	}
 	// Go back to the newest run that began with a step, or whose time is confirmed.
 	first := len(all) - 1
@@ -265,13 +276,13 @@ func shiftsBefore(
 	}
 
 	// A clock that was set back on Monday, and ahead by as much on Wednesday, was wrong in between.
-	if !all[first].Checked && isDrift(all[first].Step()+shift.By) {
+	if !all[first].Checked && isDrift(all[first].Step()+correction.By) {
 		for i := first; i < len(all)-1; i++ {
-			offers = append(offers, all.Offer(i, shift.By))
+			offers = append(offers, all.Offer(i, correction.By))
 		}
 		return offers, all[first]
 	}
-	return offersOverRestarts(all[first:], shift, z), all.Current()
+	return offersOverRestarts(all[first:], correction, z), all.Current()
 }
 
 // offersOverRestarts returns offers for the earlier runs that only restarts separate from the current run, oldest
@@ -280,26 +291,29 @@ func shiftsBefore(
 //
 // There are two kinds of error. A clock that keeps running with a wrong time has the same error in every run. A clock
 // with a flat battery stands still while the machine is off, so its error grows with each restart.
-func offersOverRestarts(all attendance.ClockRuns, shift attendance.Shift, z attendance.Zone) []attendance.Shift {
+func offersOverRestarts(
+	all attendance.ClockRuns, correction attendance.TimeCorrection, z attendance.Zone,
+) []attendance.TimeCorrection {
 	// A clock that stood still cannot be ahead, and is unlikely to be behind by a whole number of days. The argument of
 	// isDrift is the distance of shift.By from the nearest whole number of days.
-	isOfRunningClock := shift.By < 0 || shift.By > halfDay && isDrift((shift.By+halfDay)%attendance.DayMillis-halfDay)
-	hasStoodOvernight := !isOfRunningClock && shift.By > halfDay
+	isOfRunningClock := correction.By < 0 ||
+		correction.By > halfDay && isDrift((correction.By+halfDay)%attendance.DayMillis-halfDay)
+	hasStoodOvernight := !isOfRunningClock && correction.By > halfDay
 
-	var offers []attendance.Shift
+	var offers []attendance.TimeCorrection
 	// Go back run by run, until a run with a confirmed time, or a restart with the clock behind. isSameDay stays true
 	// while every restart since run i has kept the date.
 	isSameDay := true
 	for i := len(all) - 2; i >= 0 && !all[i].Checked && !all[i+1].IsBehind(); i-- {
-		offer, mayHaveStood := all.Offer(i, shift.By), all[i].MayHaveStoodStill(z)
-		if shift.Until-offer.Until > maxShifted {
+		offer, mayHaveStood := all.Offer(i, correction.By), all[i].MayHaveStoodStill(z)
+		if correction.Until-offer.Until > maxShifted {
 			break
 		}
 		isSameDay = isSameDay && all[i+1].MayHaveStoodStill(z)
 		// Run i began on a new day, or with a jump of more than twelve hours, so its clock had accounted for the night.
 		// If the correction would also move it into the night, its time is probably right.
 		hasPassedNight := all[i].IsStart && !mayHaveStood || all[i].Step() > halfDay
-		wouldBeNight := movesIntoNight(offer.From, shift, z)
+		wouldBeNight := movesIntoNight(offer.From, correction, z)
 		looksRight := hasPassedNight && wouldBeNight
 		if hasStoodOvernight && isSameDay && looksRight { // The clock has stood still only after this run.
 			break
@@ -321,28 +335,30 @@ func offersOverRestarts(all attendance.ClockRuns, shift attendance.Shift, z atte
 // For example, a clock is set from Monday 15:30 to Tuesday 15:30, and then back to Tuesday 06:50. Monday's check-ins
 // are then wrong by 15 h 20 min instead of a day. An offer is declined if the steps cancel out, or if it came from a
 // start whose own clock turns out to have been behind.
-func amendOffers(tx *store.ReadTx, into attendance.ClockRun, shift attendance.Shift) ([]attendance.Shift, error) {
-	all, err := tx.Shifts()
+func amendOffers(
+	tx *store.ReadTx, into attendance.ClockRun, correction attendance.TimeCorrection,
+) ([]attendance.TimeCorrection, error) {
+	all, err := tx.TimeCorrections()
 	if err != nil {
 		return nil, err
 	}
 
-	var amended []attendance.Shift
+	var amended []attendance.TimeCorrection
 	for _, offer := range all {
 		// lands is where the offer would move the end of its span. Skip the offers that are not open, suggest no
 		// amount, or land more than half a day before the run.
 		lands := offer.Until + offer.By
-		if offer.State != attendance.ShiftOffered || offer.By == 0 || lands < into.Began-halfDay {
+		if offer.State != attendance.TimeCorrectionOffered || offer.By == 0 || lands < into.Began-halfDay {
 			continue
 		}
 		// Skip an offer that lands after the run. Skip all offers if the run began with an ordinary start.
-		if lands > shift.Until+attendance.MaxDrift || into.IsStart && !into.IsBehind() {
+		if lands > correction.Until+attendance.MaxDrift || into.IsStart && !into.IsBehind() {
 			continue
 		}
 
-		offer.By += shift.By
+		offer.By += correction.By
 		if isDrift(offer.By) || into.IsBehind() && offer.By > 0 {
-			offer.State = attendance.ShiftDeclined
+			offer.State = attendance.TimeCorrectionDeclined
 		}
 		amended = append(amended, offer)
 	}

@@ -60,10 +60,10 @@ func TestCorrectionReachesBackOverRestartsToTheLastCheck(t *testing.T) {
 			c.all[i].First = uint64(10 * (i + 1))
 		}
 		began := c.all.Current().Began
-		shift := attendance.Shift{Span: attendance.Span{From: began, Until: began + 2*minute}, By: c.by}
-		offers, _ := shiftsBefore(c.all, shift, zone)
+		correction := attendance.TimeCorrection{Span: attendance.Span{From: began, Until: began + 2*minute}, By: c.by}
+		offers, _ := timeCorrectionsBefore(c.all, correction, zone)
 
-		var want []attendance.Shift
+		var want []attendance.TimeCorrection
 		for i, by := range c.want {
 			want = append(want, c.all.Offer(len(c.all)-1-len(c.want)+i, by))
 		}
@@ -108,7 +108,7 @@ func (n tomorrow) setTo(hours, minutes attendance.Minute) {
 func (n tomorrow) wantOffers(want ...string) {
 	n.t.Helper()
 	var got []string
-	for _, s := range n.shifts() {
+	for _, s := range n.timeCorrections() {
 		got = append(got, fmt.Sprintf("%d by %.0f", n.countShifted(s), s.By.Duration().Hours()))
 	}
 	if !slices.Equal(got, want) {
@@ -128,7 +128,7 @@ func TestCorrectionCoversTheCheckInsBeforeARestart(t *testing.T) {
 	n.checkIn(0, 3, "after it")
 	n.setTo(30, 25)
 	n.wantOffers("2 by 15", "1 by 15")
-	for _, s := range n.shifts() {
+	for _, s := range n.timeCorrections() {
 		if s.From%1000 != 0 {
 			t.Errorf("%+v misses a card that is dated with the whole second of the start", s)
 		}
@@ -178,15 +178,18 @@ func TestCorrectionAfterAnOvernightPauseOmitsEarlierCheckIns(t *testing.T) {
 func TestCardsFromARestartGetTheirOwnCorrection(t *testing.T) {
 	t.Parallel()
 	const minute = attendance.MinuteMillis
-	offer := func(first uint64, from, until, by attendance.Millis) attendance.Shift {
-		s := attendance.Shift{First: first, Last: first + 9, By: by * minute, State: attendance.ShiftOffered}
+	offer := func(first uint64, from, until, by attendance.Millis) attendance.TimeCorrection {
+		s := attendance.TimeCorrection{
+			First: first, Last: first + 9, By: by * minute, State: attendance.TimeCorrectionOffered,
+		}
 		s.From, s.Until = from*minute, until*minute
 		return s
 	}
 	before, after := offer(10, 400, 410, 0), offer(20, 440, 450, -12)
-	after.State = attendance.ShiftRunning
+	after.State = attendance.TimeCorrectionRunning
 	kept := offer(20, 410, 440, 0)
-	got, want := withOfflineScans([]attendance.Shift{before, after}), []attendance.Shift{before, kept, after}
+	got := withOfflineScans([]attendance.TimeCorrection{before, after})
+	want := []attendance.TimeCorrection{before, kept, after}
 	if !slices.Equal(got, want) {
 		t.Errorf("offers %+v, want %+v", got, want)
 	}

@@ -288,7 +288,7 @@ var errCorrecting = fmt.Errorf("%w: the leader is correcting the replicated cloc
 func splitClockRepairs(batch []*pending) (repairs, others []*pending) {
 	for _, p := range batch {
 		switch p.command.Body.(type) {
-		case attendance.SetClock, attendance.PutClockRun, attendance.PutShift:
+		case attendance.SetClock, attendance.PutClockRun, attendance.PutTimeCorrection:
 			repairs = append(repairs, p)
 		default:
 			others = append(others, p)

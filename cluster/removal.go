@@ -94,7 +94,7 @@ func (n *Node) watchRemoval(ctx context.Context) {
 			if others := n.knownServers(); len(others) > 0 {
 				// For a member, an application for admission only asks whether it is still a member.
 				a, err := n.apply(ctx, others[next%len(others)])
-				if err == nil && a.verdict == removed && n.leave(a.leader) {
+				if err == nil && a.result == removed && n.leave(a.leader) {
 					return
 				}
 			}

@@ -37,7 +37,7 @@ func TestServerLearnsOnlyOfACommittedRemoval(t *testing.T) {
 		_, member := leader.mustConfiguration(t).find(id)
 		return !member
 	})
-	if got := leader.confirmMember(g.ctx(), id); got.verdict != later {
+	if got := leader.confirmMember(g.ctx(), id); got.result != later {
 		t.Errorf("before the commit: %+v", got)
 	}
 
@@ -45,7 +45,7 @@ func TestServerLearnsOnlyOfACommittedRemoval(t *testing.T) {
 	if err := <-done; err != nil {
 		t.Fatal(err)
 	}
-	if got := leader.confirmMember(g.ctx(), id); got.verdict != removed {
+	if got := leader.confirmMember(g.ctx(), id); got.result != removed {
 		t.Errorf("after the commit: %+v", got)
 	}
 }

@@ -250,8 +250,8 @@ func (r *restorer) renew(state *store.State, p *prepared, by string) error {
 			m.Cluster, m.Epoch = r.clusterID(), p.epoch
 			m.Applied, m.Term = p.index-2, p.term
 		})
-		if r.cfg.Mark != nil {
-			if err := r.cfg.Mark(tx); err != nil {
+		if r.cfg.Prepare != nil {
+			if err := r.cfg.Prepare(tx); err != nil {
 				return err
 			}
 		}

@@ -44,13 +44,13 @@ func newBackup(t *testing.T) (backup []byte, seq uint64) {
 	return backupNode(t, old.nodes[0]), old.nodes[0].seq.Load()
 }
 
-// newSessionKeys makes a restored cluster replace its session keys.
-func newSessionKeys(_ int, c *Config) {
+// newSignInKeys makes a restored cluster replace its session keys.
+func newSignInKeys(_ int, c *Config) {
 	c.Renew = func() ([]attendance.Command, error) {
 		system := attendance.Principal{Kind: attendance.SystemPrincipal}
 		return []attendance.Command{
 			{Principal: system, Body: attendance.RotateSecret{Name: "session", Value: bytes.Repeat([]byte{9}, 32), DropPrevious: true}},
-			{Principal: system, Body: attendance.BumpSessionEpoch{}},
+			{Principal: system, Body: attendance.BumpSignInEpoch{}},
 		}, nil
 	}
 }
@@ -101,7 +101,7 @@ func (g *group) checkRestored(seq uint64) {
 func TestBackupIsRestoredIntoAnotherCluster(t *testing.T) {
 	t.Parallel()
 	backup, seq := newBackup(t)
-	g := newGroup(t, 3, newSessionKeys)
+	g := newGroup(t, 3, newSignInKeys)
 	g.startAll()
 	leader := g.leader()
 	follower := g.nodes[(leader+1)%3]
@@ -149,7 +149,7 @@ func TestBackupIsRestoredIntoAnotherCluster(t *testing.T) {
 	}
 	if err := g.nodes[0].state.View(func(tx *store.ReadTx) error {
 		secret, err := tx.Secret("session")
-		if err != nil || secret.Value[0] != 9 || len(secret.Previous) > 0 || tx.Meta().SessionEpoch != 1 {
+		if err != nil || secret.Value[0] != 9 || len(secret.Previous) > 0 || tx.Meta().SignInEpoch != 1 {
 			t.Errorf("sessions of the backup: %+v, %v", secret, err)
 		}
 		losses, err := tx.Losses()
@@ -221,7 +221,7 @@ func TestRestoreIsAtomicWhenTheLeaderStops(t *testing.T) {
 	for name, snapshot := range map[string]bool{"before raft has it": false, "before the state machine has it": true} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			g := newGroup(t, 3, newSessionKeys, fastPromotion)
+			g := newGroup(t, 3, newSignInKeys, fastPromotion)
 			g.startAll()
 			var leader int
 			var p prepared
@@ -307,7 +307,7 @@ func TestRestoreIntoASingleNode(t *testing.T) {
 	for name, boltLog := range map[string]bool{"wal": false, "boltdb": true} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			g := newGroup(t, 1, newSessionKeys, func(_ int, c *Config) { c.BoltLog = boltLog })
+			g := newGroup(t, 1, newSignInKeys, func(_ int, c *Config) { c.BoltLog = boltLog })
 			g.startAll()
 			done, err := g.restore(0, backup)
 			if err != nil || done.Backup.Seq != seq || len(done.Waiting) > 0 {

@@ -57,12 +57,13 @@ func (l *leaderLoop) prune(ctx context.Context) {
 // While the cluster time is too uncertain to tell what has expired (View.IsSettled is false), it returns Prune only if
 // a user is being erased.
 func dueStep(tx *store.ReadTx, site siteclock.View) (attendance.Body, error) {
-	shifts, err := tx.Shifts()
+	corrections, err := tx.TimeCorrections()
 	if err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(shifts, func(s attendance.Shift) bool { return s.State == attendance.ShiftRunning }) {
-		return attendance.PutShift{}, nil // The empty command continues the running correction.
+	isRunning := func(s attendance.TimeCorrection) bool { return s.State == attendance.TimeCorrectionRunning }
+	if slices.ContainsFunc(corrections, isRunning) {
+		return attendance.PutTimeCorrection{}, nil // The empty command continues the running correction.
 	}
 
 	due, err := tx.PruneDue(tx.DayAt(site.Time))

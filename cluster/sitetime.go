@@ -30,7 +30,7 @@ type timekeeper struct {
 	site      *siteclock.Clock
 	adjusting sync.Mutex // held during keepTime, so that older inputs never overwrite newer inputs
 
-	shifts atomic.Pointer[[]attendance.Shift] // see Node.Shifts
+	corrections atomic.Pointer[[]attendance.TimeCorrection] // see Node.TimeCorrections
 
 	adjusted time.Time     // time of the last adjustment
 	uptime   time.Duration // the machine's uptime at the last adjustment
@@ -82,7 +82,7 @@ func (n *Node) keepTime() {
 		if view, ok := votersTime(voters, e.Stored, now); ok && !before.Agreed {
 			n.site.Follow(view, e)
 		}
-		n.site.Judge(e) // Compute the time from the voters' clocks.
+		n.site.Evaluate(e) // Compute the time from the voters' clocks.
 	}
 	n.logTime(before, n.site.Status(), e.Stored)
 }
@@ -100,12 +100,12 @@ func (n *Node) storedEvidence(agreed bool) (e siteclock.Evidence, err error) {
 		e.Sleeps = n.cfg.MaySleep
 		e.Trusted = n.cfg.TrustClock
 
-		shifts, err := tx.Shifts()
+		corrections, err := tx.TimeCorrections()
 		if err != nil {
-			n.shifts.Store(nil)
+			n.corrections.Store(nil)
 			return err
 		}
-		n.shifts.Store(&shifts)
+		n.corrections.Store(&corrections)
 		if !agreed {
 			e.Gap, err = tx.GapAt(e.Stored - siteclock.SettleFor)
 		}

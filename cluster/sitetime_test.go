@@ -67,7 +67,7 @@ func TestPausedNodeWithholdsItsTimeAndDropsEarlierProbes(t *testing.T) {
 	machine, n := &resumedClock{Clock: clock.System{}}, new(Node)
 	n.site = siteclock.New(machine, nil)
 	n.site.Set(attendance.MillisOf(machine.Now()))
-	n.site.Judge(siteclock.Evidence{Quorum: true})
+	n.site.Evaluate(siteclock.Evidence{Quorum: true})
 	for _, pause := range []time.Duration{0, 15 * time.Hour} {
 		machine.pause = pause
 		var p probe

@@ -39,11 +39,11 @@ var errFull = errors.New("the demo is full")
 // The demo signs each pupil in, and keeps the session to itself. A phone has only a random cookie, which means nothing
 // to a node. The methods of audience may be called concurrently.
 type audience struct {
-	host   string     // host and port at which phones reach the listener
-	code   string     // the secret in the link; new at each start of the demo
-	pupils []uint64   // ids of the pupils for phones; the rest of the demo never checks them in
-	front  api.Client // client of the load balancer, without a session
-	log    *slog.Logger
+	host     string     // host and port at which phones reach the listener
+	code     string     // the secret in the link; new at each start of the demo
+	pupils   []uint64   // ids of the pupils for phones; the rest of the demo never checks them in
+	balancer api.Client // client of the load balancer, without a session
+	log      *slog.Logger
 
 	opening sync.Mutex // held while open reads the pupils; guards isOpen
 	isOpen  bool
@@ -62,10 +62,10 @@ type seat struct {
 }
 
 // newAudience returns an audience whose phones reach the demo at host. front is the URL of the load balancer.
-func newAudience(host, front string, school *sample.School, log *slog.Logger) *audience {
+func newAudience(host, balancer string, school *sample.School, log *slog.Logger) *audience {
 	return &audience{
 		host: host, code: strings.ToLower(rand.Text()[:codeLength]), pupils: audiencePupils(school),
-		front: api.Client{HTTP: api.NewHTTP(nil), Base: front}, log: log, seats: make(map[string]*seat),
+		balancer: api.Client{HTTP: api.NewHTTP(nil), Base: balancer}, log: log, seats: make(map[string]*seat),
 	}
 }
 
@@ -119,7 +119,7 @@ func (a *audience) join(ctx context.Context, phone string) error {
 			return err
 		}
 		account := sample.Person{Email: s.pupil.Email, Role: s.pupil.Role}.Account()
-		session, err := signIn(ctx, a.front, account.Email, account.Password)
+		signedIn, err := signIn(ctx, a.balancer, account.Email, account.Password)
 		if isUnauthorized(err) { // The presenter has changed this pupil's password.
 			a.leave(phone)
 			continue
@@ -129,7 +129,7 @@ func (a *audience) join(ctx context.Context, phone string) error {
 		}
 
 		a.mu.Lock()
-		s.token = session.Token
+		s.token = signedIn.Token
 		a.mu.Unlock()
 	}
 }
@@ -147,7 +147,7 @@ func (a *audience) open(ctx context.Context) error {
 		return nil
 	}
 
-	admin, err := signIn(ctx, a.front, sample.Admin().Email, sample.Admin().Password)
+	admin, err := signIn(ctx, a.balancer, sample.Admin().Email, sample.Admin().Password)
 	if err != nil {
 		return err
 	}
@@ -242,6 +242,6 @@ func (a *audience) leave(phone string) {
 // close releases the connections to the load balancer. It does nothing if a is nil.
 func (a *audience) close() {
 	if a != nil {
-		a.front.HTTP.CloseIdleConnections()
+		a.balancer.HTTP.CloseIdleConnections()
 	}
 }

@@ -23,14 +23,14 @@ import (
 const audienceOffset = 120
 
 // listenForAudience opens the audience's listener, and returns the host and port for the link. Without addr, it listens
-// only on this machine's address in the local network, at a port derived from frontPort, the load balancer's port.
-func listenForAudience(addr string, frontPort int) (net.Listener, string, error) {
+// only on this machine's address in the local network, at a port derived from balancerPort, the load balancer's port.
+func listenForAudience(addr string, balancerPort int) (net.Listener, string, error) {
 	if addr == "" {
 		host, err := localHost()
 		if err != nil {
 			return nil, "", err
 		}
-		addr = net.JoinHostPort(host, strconv.Itoa(min(frontPort+audienceOffset, math.MaxUint16)))
+		addr = net.JoinHostPort(host, strconv.Itoa(min(balancerPort+audienceOffset, math.MaxUint16)))
 	}
 
 	l, err := net.Listen("tcp", addr)

@@ -65,7 +65,7 @@ func (h audienceReporter) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 
 	// Read the events through the load balancer, with the session of the caller.
-	caller := a.front
+	caller := a.balancer
 	caller.Token = tokenOf(r)
 	if err := a.count(r.Context(), caller); err != nil {
 		writeProblem(w, http.StatusBadGateway, "no_node", "The check-ins cannot be counted: "+err.Error())

@@ -150,7 +150,7 @@ func (a audienceRoutes) home(w http.ResponseWriter, r *http.Request) {
 
 	ctx, cancel := context.WithTimeout(r.Context(), tryTimeout)
 	defer cancel()
-	pupil := a.front
+	pupil := a.balancer
 	pupil.Token = s.token
 	if _, err := pupil.Me(ctx); isUnauthorized(err) {
 		a.leave(phoneOf(r))
@@ -198,10 +198,10 @@ func (a audienceRoutes) forward(w http.ResponseWriter, r *http.Request) {
 	proxy := httputil.ReverseProxy{
 		Rewrite: func(p *httputil.ProxyRequest) { a.rewrite(p, s.token) },
 		ModifyResponse: func(resp *http.Response) error {
-			dropSessions(resp)
+			dropSignIns(resp)
 			return nil
 		},
-		Transport: a.front.HTTP.Transport,
+		Transport: a.balancer.HTTP.Transport,
 		ErrorLog:  slog.NewLogLogger(a.log.Handler(), slog.LevelDebug),
 		ErrorHandler: func(w http.ResponseWriter, r *http.Request, err error) {
 			a.log.Debug("request of a phone failed", "method", r.Method, "path", r.URL.Path, "error", err)
@@ -213,20 +213,20 @@ func (a audienceRoutes) forward(w http.ResponseWriter, r *http.Request) {
 
 // rewrite builds the request to the load balancer. It keeps the Host, because the nodes compare it with Origin.
 func (a audienceRoutes) rewrite(p *httputil.ProxyRequest, token string) {
-	host := strings.TrimPrefix(a.front.Base, "http://")
+	host := strings.TrimPrefix(a.balancer.Base, "http://")
 	query := keepParams(p.In.URL, phoneParams...)
 	p.Out.URL = &url.URL{Scheme: "http", Host: host, Path: p.In.URL.Path, RawQuery: query}
 
 	maps.DeleteFunc(p.Out.Header, func(name string, _ []string) bool { return !slices.Contains(phoneHeaders, name) })
 	p.Out.Header.Set(pages.AudienceHeader, "true")
-	p.Out.AddCookie(&http.Cookie{Name: sessionCookie, Value: token})
+	p.Out.AddCookie(&http.Cookie{Name: signInCookie, Value: token})
 	if lang, err := p.In.Cookie(langCookie); err == nil {
 		p.Out.AddCookie(lang)
 	}
 }
 
-// dropSessions removes all cookies from a response, except the choice of the language.
-func dropSessions(resp *http.Response) {
+// dropSignIns removes all cookies from a response, except the choice of the language.
+func dropSignIns(resp *http.Response) {
 	resp.Header["Set-Cookie"] = slices.DeleteFunc(resp.Header["Set-Cookie"], func(cookie string) bool {
 		return !strings.HasPrefix(cookie, langCookie+"=")
 	})

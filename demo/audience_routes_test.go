@@ -43,7 +43,7 @@ func allPaths() []string {
 // credentials are the headers with which a person could claim another account, address or route.
 var credentials = []string{
 	"Authorization", "Bearer " + sample.GateToken,
-	"Cookie", sessionCookie + "=staff; hadir_display=kiosk; hadir_browser=staff",
+	"Cookie", signInCookie + "=staff; hadir_display=kiosk; hadir_browser=staff",
 	"Hadir-Gate-Code", "1.1.code", "X-Forwarded-For", "127.0.0.1", "X-Forwarded-Prefix", "/n/n1",
 	"X-Http-Method-Override", "DELETE", "X-Original-Url", "/admin",
 }
@@ -121,7 +121,7 @@ func TestNoSpellingOfAPathOpensAnotherRouteToTheAudience(t *testing.T) {
 	}
 }
 
-func TestRequestOfAPhoneCarriesOnlyItsPupilsSession(t *testing.T) {
+func TestRequestOfAPhoneCarriesOnlyItsPupilsSignIn(t *testing.T) {
 	r := newRoom(t)
 	pupil := r.scan("a")
 	header := append(slices.Clone(credentials), "Cookie", langCookie+"=id", "Idempotency-Key", api.NewKey())

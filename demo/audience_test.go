@@ -50,19 +50,19 @@ func newRoom(t *testing.T) *room {
 		users = append(users, fmt.Sprintf(`{"id":%d,"email":%q,"role":%q,"active":true}`, i+1, u.Email, u.Role))
 	}
 	r := &room{t: t, school: school, lists: map[string]string{"/api/v1/users": strings.Join(users, ",")}}
-	front := httptest.NewServer(http.HandlerFunc(r.serveFront))
-	t.Cleanup(front.Close)
-	r.audienceRoutes = audienceRoutes{newAudience("192.0.2.15:8200", front.URL, school, log), site}
+	balancer := httptest.NewServer(http.HandlerFunc(r.serveBalancer))
+	t.Cleanup(balancer.Close)
+	r.audienceRoutes = audienceRoutes{newAudience("192.0.2.15:8200", balancer.URL, school, log), site}
 	t.Cleanup(r.close)
 	return r
 }
 
-func (r *room) serveFront(w http.ResponseWriter, req *http.Request) {
+func (r *room) serveBalancer(w http.ResponseWriter, req *http.Request) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if req.Header.Get(pages.AudienceHeader) != "" {
 		r.forwarded = append(r.forwarded, req)
-		http.SetCookie(w, &http.Cookie{Name: sessionCookie, Value: "extended"})
+		http.SetCookie(w, &http.Cookie{Name: signInCookie, Value: "extended"})
 		http.SetCookie(w, &http.Cookie{Name: langCookie, Value: "en"})
 		return
 	}
@@ -184,7 +184,7 @@ func TestPhonesFirstGetPupilsWhoHaveNotCheckedIn(t *testing.T) {
 	}
 }
 
-func TestPhoneWhoseSessionHasEndedGetsAnotherPupil(t *testing.T) {
+func TestPhoneWhoseSignInHasEndedGetsAnotherPupil(t *testing.T) {
 	r := newRoom(t)
 	first := r.scan("a")
 	r.change(func() { r.refused = []string{r.email(first)} })
@@ -209,9 +209,9 @@ func TestRateLimitCountsEachPhoneAtOneAddress(t *testing.T) {
 
 func TestMorningAndPagesNeverUseThePupilsOfTheAudience(t *testing.T) {
 	r := newRoom(t)
-	m := NewMorning(MorningConfig{Front: r.front.Base, Accounts: r.school.Accounts, SetAside: r.setAside()})
+	m := NewMorning(MorningConfig{Balancer: r.balancer.Base, Accounts: r.school.Accounts, SetAside: r.setAside()})
 	defer m.Close()
-	people, err := m.simulatedPeople(t.Context(), r.front)
+	people, err := m.simulatedPeople(t.Context(), r.balancer)
 	if err != nil {
 		t.Fatal(err)
 	}

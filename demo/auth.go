@@ -28,25 +28,25 @@ const (
 // credentialsHash is the hash of a request's Authorization header and session cookie.
 type credentialsHash [sha256.Size]byte
 
-// sessionCookie is the cookie with which a node signs a browser in.
-const sessionCookie = "hadir_session"
+// signInCookie is the cookie with which a node signs a browser in.
+const signInCookie = "hadir_session"
 
 func hashCredentials(r *http.Request) credentialsHash {
-	return sha256.Sum256(fmt.Appendf(nil, "%q %q", r.Header["Authorization"], r.CookiesNamed(sessionCookie)))
+	return sha256.Sum256(fmt.Appendf(nil, "%q %q", r.Header["Authorization"], r.CookiesNamed(signInCookie)))
 }
 
 // admins restricts the demo's controls, such as the button that kills a node, to administrators. It asks a node for the
 // role of each caller, and remembers the administrators, because they need the controls most when no node responds.
 type admins struct {
-	front  string // URL of the load balancer
-	client *http.Client
+	balancer string // URL of the load balancer
+	client   *http.Client
 
 	mu    sync.Mutex
 	asked map[credentialsHash]time.Time // when a node was last asked about an administrator
 }
 
-func newAdmins(front string, client *http.Client) *admins {
-	return &admins{front: front, client: client, asked: map[credentialsHash]time.Time{}}
+func newAdmins(balancer string, client *http.Client) *admins {
+	return &admins{balancer: balancer, client: client, asked: map[credentialsHash]time.Time{}}
 }
 
 // only passes the requests of administrators to next. It refuses requests from pages of other origins.
@@ -119,7 +119,7 @@ func (a *admins) note(who credentialsHash, role string) {
 func (a *admins) ask(r *http.Request, timeout time.Duration) (string, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), timeout)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, a.front+"/api/v1/session", http.NoBody)
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, a.balancer+"/api/v1/session", http.NoBody)
 	if err != nil {
 		return "", err
 	}
@@ -137,15 +137,15 @@ func (a *admins) ask(r *http.Request, timeout time.Duration) (string, error) {
 	default:
 		return "", fmt.Errorf("status %d", resp.StatusCode)
 	}
-	var session struct {
+	var signedIn struct {
 		User struct {
 			Role string `json:"role"`
 		} `json:"user"`
 	}
-	if err := json.NewDecoder(resp.Body).Decode(&session); err != nil {
+	if err := json.NewDecoder(resp.Body).Decode(&signedIn); err != nil {
 		return "", err
 	}
-	return session.User.Role, nil
+	return signedIn.User.Role, nil
 }
 
 func writeJSON(w http.ResponseWriter, v any) {

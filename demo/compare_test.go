@@ -29,7 +29,7 @@ func startFakeCluster(t *testing.T) *fakeCluster {
 	t.Helper()
 	c := &fakeCluster{ready: map[string]time.Time{}}
 	c.Morning = NewMorning(MorningConfig{
-		Front: "http://front", Log: quiet(), Done: func(Report) {},
+		Balancer: "http://front", Log: quiet(), Done: func(Report) {},
 		Nodes: fixedNodes("http://n1", "http://n2", "http://n3"),
 	})
 	c.http = &http.Client{Transport: c}

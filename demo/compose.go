@@ -159,7 +159,7 @@ func newComposeDemo(cfg ComposeConfig, school *sample.School) *composeDemo {
 	}
 
 	d.morning = NewMorning(MorningConfig{
-		Front: nginxURL, Nodes: d.info, Accounts: school.Accounts, Log: cfg.Log,
+		Balancer: nginxURL, Nodes: d.info, Accounts: school.Accounts, Log: cfg.Log,
 		Done:    func(r Report) { fmt.Fprintln(cfg.Out, "School morning:", r) },
 		Compose: d.nodes.report, SetAside: d.audience.setAside(),
 	})

@@ -23,7 +23,7 @@ const (
 func (m *Morning) BeginDay(ctx context.Context) {
 	try, cancel := context.WithTimeout(ctx, dayTimeout)
 	defer cancel()
-	balancer := api.Client{HTTP: m.http, Base: m.cfg.Front}
+	balancer := api.Client{HTTP: m.http, Base: m.cfg.Balancer}
 	admin, err := signIn(try, balancer, sample.Admin().Email, sample.Admin().Password)
 	if err == nil {
 		m.beginDayAs(ctx, admin)

@@ -1,5 +1,5 @@
 // Package demo runs a demonstration cluster on the local machine. It consists of real node processes, a load balancer
-// (package front), a sample school (package sample), and controls that kill and freeze nodes. A simulated school
+// (package balancer), a sample school (package sample), and controls that kill and freeze nodes. A simulated school
 // morning sends check-ins, and shows that no check-in is lost.
 //
 // # Components

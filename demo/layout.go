@@ -21,8 +21,8 @@ import (
 // layout contains the ports and directories of the nodes. It is stored in the demo's directory, because Raft remembers
 // the addresses of its members, so a restarted demo must use the same ports. Its methods may be called concurrently.
 type layout struct {
-	dir   string
-	front int // port of the load balancer
+	dir      string
+	balancer int // port of the load balancer
 
 	// Founders is the number of nodes with which the demo was created. Those nodes, the founders, bootstrap the
 	// cluster.
@@ -73,7 +73,7 @@ const (
 
 func loopback(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }
 
-func (l *layout) httpPort(n nodeLayout) int { return cmp.Or(n.HTTP, l.front+n.number()) }
+func (l *layout) httpPort(n nodeLayout) int { return cmp.Or(n.HTTP, l.balancer+n.number()) }
 func (l *layout) http(n nodeLayout) string  { return loopback(l.httpPort(n)) }
 func (l *layout) url(n nodeLayout) string   { return "http://" + l.http(n) }
 func (l *layout) data(id string) string     { return filepath.Join(l.dir, id) }
@@ -139,7 +139,7 @@ func (l *layout) add(members ...string) (n nodeLayout, err error) {
 	taken := l.ports(l.Nodes)
 	for _, port := range []*int{&n.HTTP, &n.Peer, &n.Gossip} {
 		// The search begins after the founders' HTTP ports.
-		if *port, err = freePort(l.front+l.Founders+1, taken...); err != nil {
+		if *port, err = freePort(l.balancer+l.Founders+1, taken...); err != nil {
 			return n, err
 		}
 		taken = append(taken, *port)
@@ -188,7 +188,7 @@ func openLog(path string) (*os.File, error) {
 // loadLayout reads the layout of a directory, or creates one for a new directory. It returns an error if a port is
 // taken. For an existing directory, nodes must be the number of founders or the current number of nodes.
 func loadLayout(dir string, nodes, port int) (*layout, error) {
-	l := &layout{dir: dir, front: port}
+	l := &layout{dir: dir, balancer: port}
 	b, err := os.ReadFile(filepath.Join(dir, layoutFile))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -228,7 +228,7 @@ func loadLayout(dir string, nodes, port int) (*layout, error) {
 // administrator has enabled remote access on the page "From home".
 func (l *layout) outside(n nodeLayout) string {
 	// Behind port 8080, n1 gets 8480 and n2 gets 8481.
-	return loopback(min(l.front+400+n.number()-1, math.MaxUint16))
+	return loopback(min(l.balancer+400+n.number()-1, math.MaxUint16))
 }
 
 // checkPorts returns an error if a port is taken, before any node starts. The nodes themselves

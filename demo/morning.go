@@ -27,10 +27,10 @@ const (
 
 // MorningConfig is what NewMorning needs.
 type MorningConfig struct {
-	Front string            // URL of the load balancer, which receives the check-ins
-	Nodes func() []InfoNode // returns the current nodes; only ID, State and URL are used
-	Log   *slog.Logger
-	Done  func(Report) // is called with the final report of each morning
+	Balancer string            // URL of the load balancer, which receives the check-ins
+	Nodes    func() []InfoNode // returns the current nodes; only ID, State and URL are used
+	Log      *slog.Logger
+	Done     func(Report) // is called with the final report of each morning
 	// Accounts lists the accounts on the sign-in page. The demo never checks them in.
 	Accounts []admin.Account
 	// SetAside lists the pupils as whom people in the audience check in from their phones. The demo never checks them
@@ -234,8 +234,8 @@ func (m *Morning) Close() {
 // run runs one morning: it sends check-ins until ctx ends, and then compares the nodes' state with the decisions.
 func (m *Morning) run(ctx context.Context) error {
 	// Set today's school hours, and find the gate's device and the people to check in.
-	front := api.Client{HTTP: m.http, Base: m.cfg.Front}
-	admin, err := signIn(ctx, front, sample.Admin().Email, sample.Admin().Password)
+	balancer := api.Client{HTTP: m.http, Base: m.cfg.Balancer}
+	admin, err := signIn(ctx, balancer, sample.Admin().Email, sample.Admin().Password)
 	if err != nil {
 		return err
 	}
@@ -265,7 +265,7 @@ func (m *Morning) run(ctx context.Context) error {
 	// Start the check-ins. crowd.Pause sets their pace, so Rate is only a placeholder.
 	m.mu.Lock()
 	running := load.Start(load.Config{
-		Rate: 1, Pause: crowd.Pause, Prepare: senders.prepare, URLs: []string{m.cfg.Front},
+		Rate: 1, Pause: crowd.Pause, Prepare: senders.prepare, URLs: []string{m.cfg.Balancer},
 		TryTimeout: tryTimeout, StopTimeout: settleTime, MaxOpen: maxOpen,
 	}, gate, crowd)
 	sent := &checkIns{load: running, admin: admin, after: before.Self().Seq}
@@ -276,7 +276,7 @@ func (m *Morning) run(ctx context.Context) error {
 	// The sign-ins outlast ctx, because the last check-ins may wait for them.
 	signIns, endSignIns := context.WithCancel(m.life)
 	defer endSignIns()
-	m.wg.Go(func() { senders.signInPhones(signIns, front, m.cfg.Log) })
+	m.wg.Go(func() { senders.signInPhones(signIns, balancer, m.cfg.Log) })
 
 	// At the end, let the open check-ins finish before the comparison.
 	<-ctx.Done()

@@ -35,7 +35,7 @@ func TestOnlyAdminsControlTheMorning(t *testing.T) {
 	defer s.Close()
 	results := make(chan Report, 1)
 	m := NewMorning(MorningConfig{
-		Front: s.URL, Nodes: fixedNodes(s.URL), Log: quiet(), Done: func(r Report) { results <- r },
+		Balancer: s.URL, Nodes: fixedNodes(s.URL), Log: quiet(), Done: func(r Report) { results <- r },
 	})
 	defer m.Close()
 	client := &http.Client{Transport: &http.Transport{}}
@@ -90,7 +90,7 @@ func TestMorningStartsDuringFailover(t *testing.T) {
 	defer s.Close()
 	results := make(chan Report, 1)
 	m := NewMorning(MorningConfig{
-		Front: s.URL, Nodes: fixedNodes(), Log: quiet(), Done: func(r Report) { results <- r },
+		Balancer: s.URL, Nodes: fixedNodes(), Log: quiet(), Done: func(r Report) { results <- r },
 	})
 	defer m.Close()
 	if err := m.Start(); err != nil {

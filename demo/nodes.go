@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/hadir-school/hadir/demo/front"
+	"github.com/hadir-school/hadir/demo/balancer"
 	"github.com/hadir-school/hadir/demo/proc"
 	"github.com/hadir-school/hadir/node/serve"
 )
@@ -45,8 +45,8 @@ func (s *supervisor) startNodes() error {
 
 // startNode adds a node to the load balancer and to the set of processes, and starts it without faults.
 func (s *supervisor) startNode(n nodeLayout) error {
-	s.front.Add(front.Node{ID: n.ID, URL: &url.URL{Scheme: "http", Host: s.layout.http(n)}})
-	s.front.SetServing(n.ID, n.state() == Serving)
+	s.balancer.Add(balancer.Node{ID: n.ID, URL: &url.URL{Scheme: "http", Host: s.layout.http(n)}})
+	s.balancer.SetServing(n.ID, n.state() == Serving)
 	if err := clearFaults([]InfoNode{{ID: n.ID, Faults: s.layout.faults(n.ID)}}); err != nil {
 		return err
 	}
@@ -99,9 +99,9 @@ func (s *supervisor) handleEvent(e proc.Event) {
 	}
 	// Update the load balancer first, because a fault makes the simulated morning send a check-in through it at once.
 	if e.Change == proc.Killed || e.Change == proc.Exited {
-		s.front.MarkDown(e.Name, errors.New("process has ended"))
+		s.balancer.MarkDown(e.Name, errors.New("process has ended"))
 	}
-	s.front.SetFrozen(e.Name, e.State == proc.Frozen)
+	s.balancer.SetFrozen(e.Name, e.State == proc.Frozen)
 	if s.layout.node(e.Name).Leaving {
 		return // This node is being removed (see roster), so its end is not a fault.
 	}

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/hadir-school/hadir/demo/front"
+	"github.com/hadir-school/hadir/demo/balancer"
 	"github.com/hadir-school/hadir/demo/proc"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -75,7 +75,7 @@ func (p *outagePage) show(w http.ResponseWriter, r *http.Request, refresh, form 
 		}
 	}
 	// The request named one node, as in /n/n2/check-in. Offer the same page on the running nodes.
-	if node, rest, ok := front.SplitNode(r.URL); ok {
+	if node, rest, ok := balancer.SplitNode(r.URL); ok {
 		page.Node, page.Path = node, rest
 		page.Others = slices.DeleteFunc(p.nodes(proc.Running), func(id string) bool { return id == node })
 	}

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/hadir-school/hadir/demo/front"
+	"github.com/hadir-school/hadir/demo/balancer"
 	"github.com/hadir-school/hadir/demo/proc"
 )
 
@@ -36,7 +36,7 @@ func newDeadDemo(t *testing.T) deadDemo {
 	admin.Header.Set("Cookie", "hadir_session=admin")
 	outage.admins.note(hashCredentials(admin), adminRole)
 
-	nodes := front.New(front.Config{Nodes: []front.Node{{ID: "n2"}}, Log: quiet(), Fallback: outage.fallback})
+	nodes := balancer.New(balancer.Config{Nodes: []balancer.Node{{ID: "n2"}}, Log: quiet(), Fallback: outage.fallback})
 	nodes.SetFrozen("n2", true)
 	morning := NewMorning(MorningConfig{Nodes: fixedNodes()})
 	t.Cleanup(func() {

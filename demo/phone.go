@@ -64,15 +64,15 @@ func (p pupilPhone) signIn(w http.ResponseWriter, r *http.Request) {
 
 	// The sample school always has an account for a pupil.
 	pupil := p.accounts[slices.IndexFunc(p.accounts, func(a admin.Account) bool { return a.Role == "student" })]
-	front := api.Client{HTTP: p.admins.client, Base: p.admins.front}
-	session, err := signIn(r.Context(), front, pupil.Email, pupil.Password)
+	balancer := api.Client{HTTP: p.admins.client, Base: p.admins.balancer}
+	signedIn, err := signIn(r.Context(), balancer, pupil.Email, pupil.Password)
 	if err != nil {
 		// A visitor may have changed the password. The sign-in page accepts the new one.
 		p.outage.log.Warn("cannot sign in the sample pupil", "error", err)
 		http.Redirect(w, r, "/", http.StatusSeeOther)
 		return
 	}
-	p.outage.site.request(w, r).SetCookie(http.Cookie{Name: sessionCookie, Value: session.Token, Path: "/"})
+	p.outage.site.request(w, r).SetCookie(http.Cookie{Name: signInCookie, Value: signedIn.Token, Path: "/"})
 
 	page := url.URL{Path: "/n/" + node + "/check-in"}
 	if lang := r.FormValue("lang"); lang != "" {

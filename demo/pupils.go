@@ -38,7 +38,7 @@ func (m *Morning) servePupils(w http.ResponseWriter, r *http.Request) {
 	}
 
 	// The caller's own session reads the school, because a sign-in would cost a password hash.
-	pupils, err := m.reservePupils(r.Context(), api.Client{HTTP: m.http, Base: m.cfg.Front, Token: tokenOf(r)}, n)
+	pupils, err := m.reservePupils(r.Context(), api.Client{HTTP: m.http, Base: m.cfg.Balancer, Token: tokenOf(r)}, n)
 	switch {
 	case err != nil:
 		writeProblem(w, http.StatusBadGateway, "no_node", "The pupils cannot be read: "+err.Error())
@@ -54,7 +54,7 @@ func tokenOf(r *http.Request) string {
 	if _, token, ok := strings.Cut(r.Header.Get("Authorization"), " "); ok {
 		return token
 	}
-	if cookie, err := r.Cookie(sessionCookie); err == nil {
+	if cookie, err := r.Cookie(signInCookie); err == nil {
 		return cookie.Value
 	}
 	return ""

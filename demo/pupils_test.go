@@ -31,13 +31,13 @@ func TestPupilsAreThoseWhoCanCheckIn(t *testing.T) {
 		fmt.Fprintf(w, `{"items":[%s]}`, items[r.URL.Path])
 	}))
 	defer node.Close()
-	m := NewMorning(MorningConfig{Front: node.URL, Accounts: []admin.Account{{Email: "visitor"}}})
+	m := NewMorning(MorningConfig{Balancer: node.URL, Accounts: []admin.Account{{Email: "visitor"}}})
 	defer m.Close()
 
 	ask := func(method, query string, status int, want ...pupil) {
 		t.Helper()
 		w, r := httptest.NewRecorder(), httptest.NewRequest(method, pupilsPath+query, nil)
-		r.Header.Set("Cookie", sessionCookie+"=session")
+		r.Header.Set("Cookie", signInCookie+"=session")
 		m.servePupils(w, r)
 		var got struct{ Pupils []pupil }
 		err := json.Unmarshal(w.Body.Bytes(), &got)

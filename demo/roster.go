@@ -47,7 +47,7 @@ func (r *roster) open() {
 	defer r.changing.Unlock()
 	r.isOpen = true
 	for _, n := range r.layout.list() {
-		r.resume(n, r.session(""))
+		r.resume(n, r.clientWith(""))
 	}
 }
 
@@ -59,8 +59,8 @@ func (r *roster) close() {
 	r.pause()
 }
 
-// session returns a client of the load balancer that uses a session token. With "", the client is not signed in.
-func (r *roster) session(token string) api.Client {
+// clientWith returns a client of the load balancer that uses a session token. With "", the client is not signed in.
+func (r *roster) clientWith(token string) api.Client {
 	return api.Client{HTTP: r.client, Base: r.url(), Token: token}
 }
 
@@ -78,7 +78,7 @@ func (r *roster) add(ctx context.Context, token string) error {
 	if err := r.checkAdd(); err != nil {
 		return err
 	}
-	caller := r.session(token)
+	caller := r.clientWith(token)
 	members, err := readMembers(ctx, caller)
 	if err != nil {
 		return err
@@ -108,7 +108,7 @@ func (r *roster) remove(ctx context.Context, token, id string) error {
 	if err := r.checkRemove(id); err != nil {
 		return err
 	}
-	caller := r.session(token)
+	caller := r.clientWith(token)
 	if _, err := readMembers(ctx, caller); err != nil {
 		return err
 	}
@@ -176,7 +176,7 @@ func (r *roster) update(n nodeLayout) error {
 	if err := r.layout.update(n); err != nil {
 		return err
 	}
-	r.front.SetServing(n.ID, n.state() == Serving)
+	r.balancer.SetServing(n.ID, n.state() == Serving)
 	r.updateInfo()
 	return nil
 }
@@ -189,7 +189,7 @@ func (r *roster) forget(id string) error {
 	if err := r.layout.remove(id); err != nil {
 		return err
 	}
-	r.front.Remove(id)
+	r.balancer.Remove(id)
 	r.morning.serversChanged(id)
 	r.updateInfo()
 	return nil
@@ -230,9 +230,9 @@ func (r *roster) repeat(ctx context.Context, caller api.Client, n nodeLayout, fi
 
 		pause := changePause
 		if hasStatus(err, http.StatusUnauthorized) {
-			session, err := signIn(ctx, r.session(""), sample.Admin().Email, sample.Admin().Password)
+			clientWith, err := signIn(ctx, r.clientWith(""), sample.Admin().Email, sample.Admin().Password)
 			if err == nil {
-				caller = session
+				caller = clientWith
 			} else if ctx.Err() == nil {
 				r.cfg.Log.Warn("cannot sign in to finish a change of the servers", "node", n.ID, "error", err)
 				pause = time.Minute

@@ -6,11 +6,11 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/hadir-school/hadir/demo/front"
+	"github.com/hadir-school/hadir/demo/balancer"
 )
 
 // All requests to the demo arrive at one address. The demo process itself handles a few paths under /demo/, so that
-// they work even when every node is down. It passes all other requests to the load balancer (package front).
+// they work even when every node is down. It passes all other requests to the load balancer (package balancer).
 
 // serve starts the load balancer, with the demo's own routes before it.
 func (s *supervisor) serve(l net.Listener) error {
@@ -22,7 +22,7 @@ func (s *supervisor) serve(l net.Listener) error {
 		return err
 	}
 	s.morning = NewMorning(MorningConfig{
-		Front: s.url(), Nodes: s.layout.info, Accounts: s.school.Accounts, Log: s.cfg.Log,
+		Balancer: s.url(), Nodes: s.layout.info, Accounts: s.school.Accounts, Log: s.cfg.Log,
 		Done:     func(r Report) { fmt.Fprintln(s.cfg.Out, "School morning:", r) },
 		SetAside: s.audience.setAside(),
 	})
@@ -31,13 +31,13 @@ func (s *supervisor) serve(l net.Listener) error {
 	}
 
 	outage := &outagePage{site: site, control: s.control, admins: newAdmins(s.url(), s.client), log: s.cfg.Log}
-	s.front = front.New(front.Config{Log: s.cfg.Log, Fallback: outage.fallback})
+	s.balancer = balancer.New(balancer.Config{Log: s.cfg.Log, Fallback: outage.fallback})
 	cuts := &cuts{
-		nodes: s.layout.info, client: s.client, control: s.control, morning: s.morning, changed: s.front.SetCutOff,
+		nodes: s.layout.info, client: s.client, control: s.control, morning: s.morning, changed: s.balancer.SetCutOff,
 	}
 	s.roster = newRoster(s, cuts)
 	audience := audienceReporter{audience: s.audience, command: audienceCommand}
-	s.servers.start(l, routes(s.front, s.morning, cuts, s.roster, audience, outage), s.cfg.Log)
+	s.servers.start(l, routes(s.balancer, s.morning, cuts, s.roster, audience, outage), s.cfg.Log)
 	return nil
 }
 

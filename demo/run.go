@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/hadir-school/hadir/demo/front"
+	"github.com/hadir-school/hadir/demo/balancer"
 	"github.com/hadir-school/hadir/demo/proc"
 	"github.com/hadir-school/hadir/internal/errno"
 	"github.com/hadir-school/hadir/node/sample"
@@ -63,18 +63,18 @@ const peopleFile = "people.json"
 
 // supervisor starts and stops the parts of a demo.
 type supervisor struct {
-	cfg     Config
-	layout  *layout // ports and directories of the nodes
-	school  *sample.School
-	temp    bool         // the directory is temporary, and is removed at the end
-	set     *proc.Set    // the node processes
-	front   *front.Front // the load balancer
-	control *control     // kills, freezes and starts nodes on request
-	access  *InfoControl // URL and token of control
-	morning *Morning     // sends simulated check-ins
-	roster  *roster      // adds and removes nodes
-	servers httpServers
-	client  *http.Client
+	cfg      Config
+	layout   *layout // ports and directories of the nodes
+	school   *sample.School
+	temp     bool               // the directory is temporary, and is removed at the end
+	set      *proc.Set          // the node processes
+	balancer *balancer.Balancer // the load balancer
+	control  *control           // kills, freezes and starts nodes on request
+	access   *InfoControl       // URL and token of control
+	morning  *Morning           // sends simulated check-ins
+	roster   *roster            // adds and removes nodes
+	servers  httpServers
+	client   *http.Client
 
 	audience    *audience  // serves the phones of the people in the room; nil if that is off
 	services    services   // SQL exports and Redis
@@ -267,8 +267,8 @@ func (s *supervisor) close() error {
 		s.set.Close(ctx)
 	}
 	errs := []error{s.services.close(ctx), s.servers.close()}
-	if s.front != nil {
-		s.front.Close()
+	if s.balancer != nil {
+		s.balancer.Close()
 	}
 	s.audience.close()
 	s.client.CloseIdleConnections()

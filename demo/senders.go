@@ -30,9 +30,9 @@ type senders struct {
 
 // phone is the phone of one person.
 type phone struct {
-	owner   api.User
-	ready   chan struct{} // closed after the sign-in
-	session *api.Client   // nil if the sign-in was refused
+	owner  api.User
+	ready  chan struct{} // closed after the sign-in
+	signIn *api.Client   // nil if the sign-in was refused
 }
 
 // newSenders returns the senders of some users. arrivals has their ids, in the order of their check-ins.
@@ -78,14 +78,14 @@ func findGate(ctx context.Context, admin api.Client) (api.Client, error) {
 func (s *senders) signInPhones(ctx context.Context, balancer api.Client, log *slog.Logger) {
 	for _, p := range s.queue {
 		account := sample.Person{Email: p.owner.Email, Role: p.owner.Role}.Account()
-		session, err := signIn(ctx, balancer, account.Email, account.Password)
+		signedIn, err := signIn(ctx, balancer, account.Email, account.Password)
 		if ctx.Err() != nil {
 			return
 		}
 		if err != nil {
 			log.Info("cannot sign in a phone: its owner uses the gate", "user", p.owner.ID, "error", err)
 		} else {
-			p.session = &session
+			p.signIn = &signedIn
 		}
 		close(p.ready)
 
@@ -96,12 +96,12 @@ func (s *senders) signInPhones(ctx context.Context, balancer api.Client, log *sl
 }
 
 // signIn returns a client with a session.
-func signIn(ctx context.Context, balancer api.Client, login, password string) (session api.Client, err error) {
+func signIn(ctx context.Context, balancer api.Client, login, password string) (signedIn api.Client, err error) {
 	err = retry(ctx, func(ctx context.Context) error {
-		session, err = balancer.SignIn(ctx, login, password)
+		signedIn, err = balancer.SignIn(ctx, login, password)
 		return err
 	})
-	return session, err
+	return signedIn, err
 }
 
 // retry repeats a request while the cluster cannot respond, because mornings run during failovers, too.
@@ -121,7 +121,7 @@ func retry(ctx context.Context, request func(context.Context) error) (err error)
 // prepare returns the client and the body of a check-in. It waits for the sign-in of a phone.
 func (s *senders) prepare(ctx context.Context, op *load.Op) (api.Client, api.CheckIn) {
 	p := s.phones[op.User]
-	if p == nil || !p.awaitSession(ctx) {
+	if p == nil || !p.awaitSignIn(ctx) {
 		return s.gate, api.CheckIn{Type: op.Type, UserID: op.User}
 	}
 
@@ -133,14 +133,14 @@ func (s *senders) prepare(ctx context.Context, op *load.Op) (api.Client, api.Che
 		body.Latitude, body.Longitude = new(float64(l.LatE7)/1e7), new(float64(l.LonE7)/1e7)
 		body.AccuracyM = new(float64(l.AccuracyCM) / 100)
 	}
-	return *p.session, body
+	return *p.signIn, body
 }
 
-// awaitSession waits for the sign-in, and reports whether it has succeeded.
-func (p *phone) awaitSession(ctx context.Context) bool {
+// awaitSignIn waits for the sign-in, and reports whether it has succeeded.
+func (p *phone) awaitSignIn(ctx context.Context) bool {
 	select {
 	case <-p.ready:
-		return p.session != nil
+		return p.signIn != nil
 	case <-ctx.Done():
 		return false
 	}

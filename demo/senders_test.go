@@ -14,8 +14,8 @@ import (
 	"github.com/hadir-school/hadir/node/sample"
 )
 
-// flakyFront returns the client of a server that responds 503 to its first request, as during a failover.
-func flakyFront(t *testing.T, handler http.HandlerFunc) api.Client {
+// flakyBalancer returns the client of a server that responds 503 to its first request, as during a failover.
+func flakyBalancer(t *testing.T, handler http.HandlerFunc) api.Client {
 	t.Helper()
 	var hasFailed atomic.Bool
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -31,7 +31,7 @@ func flakyFront(t *testing.T, handler http.HandlerFunc) api.Client {
 
 func TestAdministratorReplacesAGateThatTheSchoolLacks(t *testing.T) {
 	for status, want := range map[int]string{http.StatusNotFound: sample.GateToken, http.StatusUnauthorized: "admin"} {
-		admin := flakyFront(t, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(status) })
+		admin := flakyBalancer(t, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(status) })
 		admin.Token = "admin"
 		gate, err := findGate(t.Context(), admin)
 		if err != nil || gate.Token != want {
@@ -40,13 +40,13 @@ func TestAdministratorReplacesAGateThatTheSchoolLacks(t *testing.T) {
 	}
 }
 
-func TestPhoneChecksInWithItsOwnSessionAndOthersAtTheGate(t *testing.T) {
+func TestPhoneChecksInWithItsOwnSignInAndOthersAtTheGate(t *testing.T) {
 	const (
 		withCard        = 4
 		withPhone       = 5
 		withNewPassword = 10
 	)
-	front := flakyFront(t, func(w http.ResponseWriter, r *http.Request) {
+	balancer := flakyBalancer(t, func(w http.ResponseWriter, r *http.Request) {
 		var in struct{ Email, Password string }
 		if err := json.NewDecoder(r.Body).Decode(&in); err != nil {
 			t.Error(err)
@@ -68,7 +68,7 @@ func TestPhoneChecksInWithItsOwnSessionAndOthersAtTheGate(t *testing.T) {
 		t.Errorf("before its sign-in, a phone has the token %q", by.Token)
 	}
 
-	s.signInPhones(t.Context(), front, quiet())
+	s.signInPhones(t.Context(), balancer, quiet())
 	for _, user := range []uint64{withCard, withNewPassword} {
 		by, body := s.prepare(t.Context(), &load.Op{User: user, Type: "out"})
 		if by.Token != "gate" || body != (api.CheckIn{Type: "out", UserID: user}) {

@@ -22,7 +22,7 @@ func startTestServices(t *testing.T, programs string, exports ...string) *superv
 	}
 	s := &supervisor{
 		cfg:    Config{Full: true, Exports: exports, Out: io.Discard},
-		layout: &layout{dir: t.TempDir(), front: port, Nodes: []nodeLayout{{ID: "n1"}}},
+		layout: &layout{dir: t.TempDir(), balancer: port, Nodes: []nodeLayout{{ID: "n1"}}},
 	}
 	if err := s.startServices(t.Context()); err != nil {
 		t.Fatal(err)

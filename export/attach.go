@@ -22,8 +22,8 @@ type head struct {
 
 	first, seq uint64 // oldest kept event and newest event
 	hash       string // hash of the requested event; "" if it cannot be compared
-	mark       uint64 // the copy of the target's watermark in the replicated state
-	hasMark    bool
+	stored     uint64 // the copy of the target's watermark in the replicated state
+	hasStored  bool
 	former     []attendance.ClusterID // the clusters from whose backups this one was restored
 }
 
@@ -38,7 +38,7 @@ func readHead(ctx context.Context, from Cluster, how cluster.Read, target string
 	_, err = from.Read(ctx, how, func(tx *store.ReadTx) error {
 		m := tx.Meta()
 		h = head{history: historyOf(m), first: m.FirstSeq, seq: m.Seq, former: tx.Former()}
-		h.mark, h.hasMark = tx.Watermarks()[target]
+		h.stored, h.hasStored = tx.Watermarks()[target]
 		// A pruned event has no hash. An unchained event was erased in a way that has changed its hash.
 		if b, err := tx.EventBytes(seq); err == nil && !attendance.Unchained(b) {
 			h.hash = hashOf(b)

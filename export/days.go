@@ -267,7 +267,7 @@ func (cal calendar) lastFinished(at attendance.Millis) attendance.Day {
 func (cal calendar) firstChange(e attendance.Event) (forUser, forAll attendance.Day) {
 	const none = attendance.Forever
 	effect := e.Effect(cal.zone)
-	if !effect.Letters { // The event changes no attendance code.
+	if !effect.Codes { // The event changes no attendance code.
 		return none, none
 	}
 
@@ -291,7 +291,7 @@ func (cal calendar) firstChange(e attendance.Event) (forUser, forAll attendance.
 		if d.Kind() == attendance.ObservationFact {
 			return d.Days().Since, none
 		}
-		if d.IsAboutLetters() { // It is a note or a correction.
+		if d.IsAboutCodes() { // It is a note or a correction.
 			return effect.Days.Since, none
 		}
 	}
@@ -304,12 +304,12 @@ func computeDays(tx *store.ReadTx, user uint64, days attendance.DayRange) (map[d
 	if days.IsEmpty() {
 		return rows, nil
 	}
-	// The register reads each user's schedules, notes and check-ins. LettersOnly skips what the codes do not need.
+	// The register reads each user's schedules, notes and check-ins. CodesOnly skips what the codes do not need.
 	register, err := tx.Register(days)
 	if err != nil {
 		return nil, err
 	}
-	register.LettersOnly = true
+	register.CodesOnly = true
 	// turnouts.Judge computes a day, with one mark for each session. It also considers how many classmates came.
 	turnouts := tx.Turnouts(days, m.Clock)
 	first, last := user, user
@@ -322,11 +322,11 @@ func computeDays(tx *store.ReadTx, user uint64, days attendance.DayRange) (map[d
 			return nil, err
 		}
 		for day := days.Since; day < days.Until; day++ {
-			verdict, err := turnouts.Judge(u, facts, day)
+			result, err := turnouts.Evaluate(u, facts, day)
 			if err != nil {
 				return nil, err
 			}
-			for i, mark := range verdict.Marks {
+			for i, mark := range result.Marks {
 				if mark.Code != attendance.NoSchool {
 					rows[dayKey{day, id, i + 1}] = dayCode{mark.Code.String(), mark.Late}
 				}

@@ -54,8 +54,8 @@ func (r *testRunner) read(f func(*store.ReadTx) error) {
 	must(r.t, err)
 }
 
-// letters exports until a step has nothing to do, and returns the rows of attendance_days.
-func (r *testRunner) letters(columns string) (rows []string) {
+// codes exports until a step has nothing to do, and returns the rows of attendance_days.
+func (r *testRunner) codes(columns string) (rows []string) {
 	r.t.Helper()
 	var before daysCursor
 	for range 100 {
@@ -79,7 +79,7 @@ func TestLaterFactRewritesOnlyItsRowsOfFinishedDays(t *testing.T) {
 	r := newClass(t)
 	want := func(rows ...string) {
 		t.Helper()
-		if got := r.letters("date, user_id, code, late_minutes, as_of_seq"); !slices.Equal(got, rows) {
+		if got := r.codes("date, user_id, code, late_minutes, as_of_seq"); !slices.Equal(got, rows) {
 			t.Errorf("rows %q, want %q", got, rows)
 		}
 	}
@@ -117,7 +117,7 @@ func TestCheckOutAfterMidnightRewritesAFinishedDay(t *testing.T) {
 		{attendance.CheckIn{UserID: 1, Kind: attendance.Out}, "1 2 present"},
 	} {
 		r.do(c.Body)
-		if got := r.letters("user_id, session, code"); !slices.Contains(got, c.want) {
+		if got := r.codes("user_id, session, code"); !slices.Contains(got, c.want) {
 			t.Errorf("after %T: %q, want %q", c.Body, got, c.want)
 		}
 	}
@@ -128,12 +128,12 @@ func TestRowsFromOtherRulesAreRecomputed(t *testing.T) {
 	r.do(attendance.CheckIn{UserID: 1, Kind: attendance.In})
 	r.school.Advance(24 * time.Hour)
 	r.do(attendance.BeginDay{})
-	want := r.letters("user_id, code")
+	want := r.codes("user_id, code")
 
 	r.close()
 	r.exec(`UPDATE attendance_days SET code = 'absent'`)
 	r.exec(`UPDATE hadir_days SET dropped = 0`) // as 0.2.0 writes it
-	if got := r.letters("user_id, code"); !slices.Equal(got, want) || got[0] != "1 present" {
+	if got := r.codes("user_id, code"); !slices.Equal(got, want) || got[0] != "1 present" {
 		t.Errorf("rows %q, want %q", got, want)
 	}
 }
@@ -212,8 +212,8 @@ func TestAttendanceCodesInSQLMatchTheState(t *testing.T) {
 				if i%5 == 4 {
 					r.close() // another leader continues with the stored cursor
 				}
-				got := r.letters("date, user_id, session, code, late_minutes")
-				if diff := cmp.Diff(r.judged(), got); diff != "" {
+				got := r.codes("date, user_id, session, code, late_minutes")
+				if diff := cmp.Diff(r.evaluated(), got); diff != "" {
 					t.Fatalf("after change %d, %T %+[2]v:\n%s", i, change, diff)
 				}
 			}
@@ -221,8 +221,8 @@ func TestAttendanceCodesInSQLMatchTheState(t *testing.T) {
 	}
 }
 
-// judged returns the attendance codes of all finished days, as the API reads them.
-func (r *testRunner) judged() (rows []string) {
+// evaluated returns the attendance codes of all finished days, as the API reads them.
+func (r *testRunner) evaluated() (rows []string) {
 	r.read(func(tx *store.ReadTx) error {
 		cal, err := readCalendar(tx)
 		must(r.t, err)
@@ -232,9 +232,9 @@ func (r *testRunner) judged() (rows []string) {
 			for user := uint64(1); user < tx.Meta().NextUser; user++ {
 				u, facts, err := register.Read(user)
 				must(r.t, err)
-				verdict, err := tx.Turnouts(day.Only(), attendance.MaxMillis).Judge(u, facts, day)
+				result, err := tx.Turnouts(day.Only(), attendance.MaxMillis).Evaluate(u, facts, day)
 				must(r.t, err)
-				for i, m := range verdict.Marks {
+				for i, m := range result.Marks {
 					if m.Code != attendance.NoSchool {
 						rows = append(rows, fmt.Sprintf("%s %d %d %s %d", day, user, i+1, m.Code, m.Late))
 					}
@@ -253,12 +253,12 @@ func TestDeletedSchoolYearLeavesNoAttendanceCodes(t *testing.T) {
 	r.do(attendance.SetParams{Params: params}, attendance.CheckIn{UserID: 1, Kind: attendance.In})
 	r.school.Advance(600 * 24 * time.Hour)
 	r.do(attendance.Audit{Action: "later"}, attendance.Prune{})
-	if first := r.letters("date")[0]; first != monday.String() {
+	if first := r.codes("date")[0]; first != monday.String() {
 		t.Fatalf("first day %s before the deletion", first)
 	}
 	r.school.Advance(10 * 24 * time.Hour)
 	r.do(slices.Repeat([]attendance.Body{attendance.Prune{}}, 5)...)
-	if first := r.letters("date")[0]; first != "2027-07-01" {
+	if first := r.codes("date")[0]; first != "2027-07-01" {
 		t.Errorf("first day %s after the deletion", first)
 	}
 }
@@ -268,7 +268,7 @@ func TestOneEventSettlesTheUnknownCodesOfItsPupilOrOfTheClass(t *testing.T) {
 	dates := attendance.Dates{First: monday, Last: monday}
 	const later attendance.Millis = 5 * 24 * 3_600_000
 	month := monday.Month()
-	signed := attendance.Line{UserID: 4, Days: slices.Repeat([]attendance.Letters{{attendance.Absent}}, month.Len())}
+	signed := attendance.Line{UserID: 4, Days: slices.Repeat([]attendance.DayCodes{{attendance.Absent}}, month.Len())}
 	closing := attendance.Closing{
 		GroupID: 1, Month: month.Since, Revision: 1, Name: "X", Lines: []attendance.Line{signed},
 	}
@@ -293,7 +293,7 @@ func TestOneEventSettlesTheUnknownCodesOfItsPupilOrOfTheClass(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newFullClass(t)
-			unknown := func() string { return strings.Join(r.letters("code = 'unknown'")[:5], "") }
+			unknown := func() string { return strings.Join(r.codes("code = 'unknown'")[:5], "") }
 			r.do(attendance.CheckIn{UserID: 1, Kind: attendance.In}, attendance.CheckIn{UserID: 2, Kind: attendance.In})
 			r.school.Advance(later.Duration())
 			r.do(attendance.BeginDay{})
@@ -324,7 +324,7 @@ func newUnknownMonday(t *testing.T) (_ *testRunner, codes []string) {
 	r.do(attendance.BeginDay{}, attendance.PutFact{Content: absent})
 
 	codes = []string{"absent", "unknown", "unknown"}
-	if got := r.letters("code"); !slices.Equal(got, codes) {
+	if got := r.codes("code"); !slices.Equal(got, codes) {
 		t.Fatalf("codes = %q, want %q", got, codes)
 	}
 	return r, codes
@@ -334,7 +334,7 @@ func TestFlagOfAnOlderReleaseBecomesTheCodeUnknown(t *testing.T) {
 	r, want := newUnknownMonday(t)
 	r.storeAsFlag()
 	r.exec(`CREATE VIEW absences AS SELECT SUM(code = 'absent') - SUM(not_taken) AS n FROM attendance_days`)
-	if got := r.letters("code"); !slices.Equal(got, want) {
+	if got := r.codes("code"); !slices.Equal(got, want) {
 		t.Errorf("codes = %q, want %q", got, want)
 	}
 
@@ -360,7 +360,7 @@ func TestIndexOnTheOldFlagStopsTheExportUntilItIsDropped(t *testing.T) {
 	}
 
 	r.exec(`DROP INDEX by_flag`)
-	if got := r.letters("code"); !slices.Equal(got, want) {
+	if got := r.codes("code"); !slices.Equal(got, want) {
 		t.Errorf("codes = %q, want %q", got, want)
 	}
 }
@@ -370,7 +370,7 @@ func TestCodesOfEarlierRulesAreRecomputed(t *testing.T) {
 	r.close()
 	r.exec(`UPDATE attendance_days SET code = 'absent'`) // Releases up to 0.3.0 have no flag.
 	r.exec(`UPDATE hadir_days SET dropped = ?`, int64(rulesVersion-1)<<56)
-	if got := r.letters("code"); !slices.Equal(got, want) {
+	if got := r.codes("code"); !slices.Equal(got, want) {
 		t.Errorf("codes = %q, want %q", got, want)
 	}
 }

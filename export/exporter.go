@@ -106,8 +106,8 @@ func (e *Exporter) find(target string) (*runner, error) {
 }
 
 // hasHook reports whether a mark belongs to a webhook of this node.
-func (e *Exporter) hasHook(mark string) bool {
-	return slices.ContainsFunc(e.cfg.Hooks, func(h webhook.Hook) bool { return webhook.MarkPrefix+h.Name == mark })
+func (e *Exporter) hasHook(name string) bool {
+	return slices.ContainsFunc(e.cfg.Hooks, func(h webhook.Hook) bool { return webhook.WatermarkPrefix+h.Name == name })
 }
 
 // Reset lets a stopped export continue, for example after the cluster was restored from a backup. It writes the

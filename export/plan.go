@@ -97,7 +97,7 @@ func (p *plan) apply(e attendance.Event) {
 		}
 	case attendance.EventRange: // The coordinates of these events have expired.
 		p.erased = append(p.erased, erasure{eraseLocationsSQL, d.First, d.Last})
-	case attendance.SessionsChange: // A user was signed out everywhere. UserID is 0 for all users.
+	case attendance.SignInsChange: // A user was signed out everywhere. UserID is 0 for all users.
 		if d.UserID == 0 {
 			return
 		}

@@ -316,8 +316,8 @@ func (m *model) resend(minutes int) {
 // shift moves the check-ins among the newest events back by an hour.
 func (m *model) shift(events uint64) {
 	last := m.school.Seq()
-	out, err := m.school.Do(attendance.PutShift{Shift: attendance.Shift{
-		First: last - events, Last: last, By: -3_600_000, State: attendance.ShiftRunning,
+	out, err := m.school.Do(attendance.PutTimeCorrection{TimeCorrection: attendance.TimeCorrection{
+		First: last - events, Last: last, By: -3_600_000, State: attendance.TimeCorrectionRunning,
 		Span: attendance.Span{From: m.school.Now() - 3_600_000, Until: m.school.Now() + 1},
 	}})
 	if err != nil || out[0].Status != attendance.DoneStatus {

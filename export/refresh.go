@@ -52,7 +52,7 @@ func readRetryItem(tx *store.ReadTx, seq uint64) (retryItem, error) {
 		err = item.rows.readUser(tx, d.User.ID)
 	case attendance.EventRange: // The coordinates of these events have expired.
 		item.rows.apply(e)
-	case attendance.SessionsChange: // A sign-out everywhere changes the user's updated_at.
+	case attendance.SignInsChange: // A sign-out everywhere changes the user's updated_at.
 		if d.UserID != 0 {
 			err = item.rows.readUser(tx, d.UserID)
 		}

@@ -228,10 +228,10 @@ func (e *Exporter) retire(ctx context.Context, name string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if !h.hasMark {
+	if !h.hasStored {
 		return "", report.ErrUnknownTarget
 	}
-	if _, err := e.cfg.propose(ctx, "", attendance.ExportMark{Target: name, Retired: true}); err != nil {
+	if _, err := e.cfg.propose(ctx, "", attendance.PutWatermark{Target: name, Retired: true}); err != nil {
 		return "", err
 	}
 	return "retired: the cluster keeps no more events for it", nil

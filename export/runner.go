@@ -24,8 +24,8 @@ const (
 	standbyPause    = 250 * time.Millisecond // between two checks for leadership
 	watchEvery      = 2 * time.Second        // how often a standby node reads the watermark
 	checkEvery      = 5 * time.Second        // how often schema, parked events and resets are checked
-	markEvery       = 10 * time.Second       // how often the mark is proposed …
-	markEvents      = 5_000                  // … or after how many events
+	storeEvery      = 10 * time.Second       // how often the mark is proposed …
+	storeEvents     = 5_000                  // … or after how many events
 	minPause        = 250 * time.Millisecond // after the first failure
 	maxPause        = 30 * time.Second       // while a target is down
 	maxStoppedPause = 5 * time.Second        // while a target is stopped
@@ -57,7 +57,7 @@ type runner struct {
 	conflicts     int           // consecutive batches that met a lock or a moved watermark
 	pause         time.Duration // the current backoff after failures
 	retry         []uint64      // parked events to retry
-	marked        uint64        // last mark that the cluster has accepted
+	stored        uint64        // last mark that the cluster has accepted
 	expired       uint64        // the target has no rows up to this event
 	tooManyParked bool          // the target was stopped because it refused maxParked events
 	isMasked      bool          // maskBadges has run since the runner attached
@@ -65,8 +65,8 @@ type runner struct {
 	unsent        *targetEvent  // failure event that the cluster has yet to accept
 	outage        logs.Outage   // ensures that each failure is logged once
 
-	// These are the last times of the tasks that markEvery, checkEvery and watchEvery schedule.
-	markedAt, checkedAt, watchedAt time.Time
+	// These are the last times of the tasks that storeEvery, checkEvery and watchEvery schedule.
+	storedAt, checkedAt, watchedAt time.Time
 
 	mu        sync.Mutex
 	published report.Status
@@ -251,7 +251,7 @@ func (r *runner) export(ctx context.Context, term uint64) (full bool, err error)
 			return false, err
 		}
 	}
-	r.mark(ctx)
+	r.storeWatermark(ctx)
 	if limit == 0 {
 		return len(r.retry) > 0, nil
 	}
@@ -439,14 +439,14 @@ func (r *runner) handleSuccess(ctx context.Context) {
 // the same idempotency key and content, so one outage creates one event even if the leader changes. The key for a
 // SQLite target includes the node, because each node has its own file.
 func (r *runner) prepareEvent(ctx context.Context, state report.State, reason report.Reason) {
-	node, mark := "", r.published.Watermark
+	node, stored := "", r.published.Watermark
 	if r.target.Kind == report.SQLite {
 		node = r.cluster.Name()
 	} else if h, err := readHead(ctx, r.cluster, cluster.Read{}, r.target.Name, 0); err == nil {
-		mark = h.mark
+		stored = h.stored
 	}
 	note := string(reason) + ": " + advice[reason] // Part of the key, because its wording may differ by release.
-	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s %s %d", state, note, r.target.Name, node, mark))
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s %s %d", state, note, r.target.Name, node, stored))
 	r.unsent = &targetEvent{
 		key:  fmt.Sprintf("export-%x", sum[:16]),
 		body: attendance.Audit{Action: "export." + string(state), Subject: r.target.Name, Note: note},
@@ -471,26 +471,26 @@ func (r *runner) register(ctx context.Context) {
 		return
 	}
 	h, err := readHead(ctx, r.cluster, cluster.Read{}, r.target.Name, 0)
-	if err == nil && !h.hasMark {
-		_, err = r.cfg.propose(ctx, "", attendance.ExportMark{Target: r.target.Name})
+	if err == nil && !h.hasStored {
+		_, err = r.cfg.propose(ctx, "", attendance.PutWatermark{Target: r.target.Name})
 	}
 	r.registered = err == nil
 }
 
-// mark proposes the watermark as the target's mark, which protects later events from Prune. A mark
+// storeWatermark proposes the watermark as the target's mark, which protects later events from Prune. A mark
 // may fall: a target that was restored from a backup needs its events again.
-func (r *runner) mark(ctx context.Context) {
+func (r *runner) storeWatermark(ctx context.Context) {
 	if r.target.Kind == report.SQLite {
 		return
 	}
 	now := r.cfg.Clock.Now()
-	// A rising mark waits for markEvents or markEvery. A falling mark is proposed at once.
-	tooSoon := r.pos.seq > r.marked && r.pos.seq-r.marked < markEvents && now.Sub(r.markedAt) < markEvery
-	if r.pos.seq == r.marked || tooSoon {
+	// A rising mark waits for storeEvents or storeEvery. A falling mark is proposed at once.
+	tooSoon := r.pos.seq > r.stored && r.pos.seq-r.stored < storeEvents && now.Sub(r.storedAt) < storeEvery
+	if r.pos.seq == r.stored || tooSoon {
 		return
 	}
-	r.markedAt = now
-	out, err := r.cfg.propose(ctx, "", attendance.ExportMark{Target: r.target.Name, Seq: r.pos.seq})
+	r.storedAt = now
+	out, err := r.cfg.propose(ctx, "", attendance.PutWatermark{Target: r.target.Name, Seq: r.pos.seq})
 	switch {
 	case err != nil:
 		r.log.Debug("cannot propose export mark yet", "target", r.target.Name, "error", err)
@@ -498,6 +498,6 @@ func (r *runner) mark(ctx context.Context) {
 		r.log.Warn("export mark refused: events may be pruned before they are exported",
 			"target", r.target.Name, "reason", out.Reason.String())
 	default:
-		r.marked = r.pos.seq
+		r.stored = r.pos.seq
 	}
 }

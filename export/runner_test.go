@@ -649,11 +649,12 @@ func TestResetIsAppliedWithoutNewEvents(t *testing.T) {
 
 func TestATargetThatIsNotConfiguredCanBeRetired(t *testing.T) {
 	school := newSchool(t, 10)
-	_, err := school.Do(attendance.ExportMark{Target: "mysql://gone:3306/x", Seq: 4})
+	_, err := school.Do(attendance.PutWatermark{Target: "mysql://gone:3306/x", Seq: 4})
 	must(t, err)
 	e := &Exporter{cfg: Config{Cluster: school, Clock: newClock()}}
 	list, err := e.Status(t.Context())
-	if err != nil || len(list) != 1 || list[0].State != report.Unknown || list[0].Mark != 4 || list[0].LagEvents != 6 {
+	if err != nil || len(list) != 1 || list[0].State != report.Unknown || list[0].StoredWatermark != 4 ||
+		list[0].LagEvents != 6 {
 		t.Fatalf("%+v %v", list, err)
 	}
 	_, err = e.Reset(t.Context(), "mysql://gone:3306/x", report.ResetRetire)

@@ -110,15 +110,15 @@ func (e *Exporter) addLag(ctx context.Context, list []report.Status) ([]report.S
 	now := attendance.MillisOf(e.cfg.Clock.Now())
 	_, err := e.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		m := tx.Meta()
-		marks := tx.Watermarks()
-		list = append(list, e.unconfigured(marks)...)
+		watermarks := tx.Watermarks()
+		list = append(list, e.unconfigured(watermarks)...)
 
 		for i := range list {
 			s := &list[i]
-			s.Mark = marks[s.Target]
+			s.StoredWatermark = watermarks[s.Target]
 			// This node has not read the watermark, so the mark is the best estimate.
 			if !s.Known {
-				s.Watermark = s.Mark
+				s.Watermark = s.StoredWatermark
 			}
 			if s.Watermark >= m.Seq {
 				continue
@@ -137,14 +137,14 @@ func (e *Exporter) addLag(ctx context.Context, list []report.Status) ([]report.S
 }
 
 // unconfigured returns a status for each mark whose database or webhook this node lacks, by name.
-func (e *Exporter) unconfigured(marks map[string]uint64) (list []report.Status) {
-	for _, name := range slices.Sorted(maps.Keys(marks)) {
+func (e *Exporter) unconfigured(watermarks map[string]uint64) (list []report.Status) {
+	for _, name := range slices.Sorted(maps.Keys(watermarks)) {
 		if _, err := e.find(name); err == nil || e.hasHook(name) {
 			continue
 		}
 
 		kind := report.MySQL
-		if strings.HasPrefix(name, webhook.MarkPrefix) {
+		if strings.HasPrefix(name, webhook.WatermarkPrefix) {
 			kind = report.Webhook
 		}
 		list = append(list, report.Status{Target: name, Kind: kind, State: report.Unknown})

@@ -12,7 +12,7 @@ import (
 func TestOnlyARemovedWebhookIsListedAndRetired(t *testing.T) {
 	school := newSchool(t, 10)
 	_, err := school.Do(
-		attendance.ExportMark{Target: "webhook:old", Seq: 4}, attendance.ExportMark{Target: "webhook:gate", Seq: 5})
+		attendance.PutWatermark{Target: "webhook:old", Seq: 4}, attendance.PutWatermark{Target: "webhook:gate", Seq: 5})
 	must(t, err)
 	e := &Exporter{cfg: Config{Cluster: school, Clock: newClock(), Hooks: []webhook.Hook{{Name: "gate"}}}}
 
@@ -20,7 +20,8 @@ func TestOnlyARemovedWebhookIsListedAndRetired(t *testing.T) {
 	if err != nil || len(list) != 1 {
 		t.Fatalf("%+v %v", list, err)
 	}
-	if s := list[0]; s.Target != "webhook:old" || s.Kind != report.Webhook || s.State != report.Unknown || s.Mark != 4 {
+	if s := list[0]; s.Target != "webhook:old" || s.Kind != report.Webhook || s.State != report.Unknown ||
+		s.StoredWatermark != 4 {
 		t.Errorf("status %+v", s)
 	}
 

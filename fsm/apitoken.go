@@ -35,16 +35,16 @@ func (a *applier) admitToken() (attendance.Reason, error) {
 	if owner, _, err := a.user(t.Owner); err != nil || !owner.Active {
 		return attendance.RevokedToken, err
 	}
-	if needs, err := a.needsSession(); needs || err != nil {
-		return attendance.NeedsSession, err
+	if needs, err := a.needsSignIn(); needs || err != nil {
+		return attendance.NeedsSignIn, err
 	}
 	return attendance.NoReason, nil
 }
 
-// needsSession reports whether the command is forbidden to an API token. This applies if the command could give the
+// needsSignIn reports whether the command is forbidden to an API token. This applies if the command could give the
 // token's holder administrator permissions that outlast the token's revocation. It also applies if the command changes
 // the account of an administrator, who could be locked out.
-func (a *applier) needsSession() (bool, error) {
+func (a *applier) needsSignIn() (bool, error) {
 	var user uint64
 	switch b := a.Body.(type) {
 	case attendance.PutToken:
@@ -56,7 +56,7 @@ func (a *applier) needsSession() (bool, error) {
 			return true, nil
 		}
 		user = b.UserID
-	case attendance.BumpSessionEpoch:
+	case attendance.BumpSignInEpoch:
 		if b.UserID == 0 { // The command signs out all users, including the administrators.
 			return true, nil
 		}
@@ -67,7 +67,7 @@ func (a *applier) needsSession() (bool, error) {
 		user = b.UserID
 	case attendance.RemoveUser:
 		user = b.UserID
-	case attendance.EndSession:
+	case attendance.EndSignIn:
 		user = b.UserID
 	case attendance.EraseUser:
 		// Log entries from before ReplaceLevel allowed it.
@@ -107,7 +107,7 @@ func (a *applier) sentByAdmin() (bool, error) {
 // endsAPITokens reports whether a change to a user revokes an administrator's role, or ends all of that administrator's
 // sessions.
 func endsAPITokens(old, u attendance.User) bool {
-	return old.Role == attendance.Admin && (u.Role != attendance.Admin || u.SessionEpoch != old.SessionEpoch)
+	return old.Role == attendance.Admin && (u.Role != attendance.Admin || u.SignInEpoch != old.SignInEpoch)
 }
 
 // revokeAPITokens revokes the valid API tokens of an owner, or of all owners if owner is 0. Each revocation has its own

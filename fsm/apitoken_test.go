@@ -46,9 +46,9 @@ func (c *client) revokedTokens() (revoked [3]bool) {
 	return revoked
 }
 
-func TestAPITokenEndsWithItsOwnersPermissionsOrSessions(t *testing.T) {
+func TestAPITokenEndsWithItsOwnersPermissionsOrSignIns(t *testing.T) {
 	own, all := [3]bool{true, false, false}, [3]bool{true, true, false}
-	secret := attendance.RotateSecret{Name: attendance.SessionSecret, Value: make([]byte, 32), DropPrevious: true}
+	secret := attendance.RotateSecret{Name: attendance.SignInSecret, Value: make([]byte, 32), DropPrevious: true}
 	for name, tt := range map[string]struct {
 		change attendance.Body
 		want   [3]bool
@@ -57,11 +57,11 @@ func TestAPITokenEndsWithItsOwnersPermissionsOrSessions(t *testing.T) {
 		"deactivated":      {attendance.DeactivateUser{UserID: 1}, own},
 		"another role":     {attendance.PutUser{UserID: 1, Role: attendance.Teacher}, own},
 		"new password":     {attendance.SetPassword{UserID: 1, PasswordHash: "x"}, own},
-		"own sessions":     {attendance.BumpSessionEpoch{UserID: 1}, own},
-		"all sessions":     {attendance.BumpSessionEpoch{}, all},
+		"own sessions":     {attendance.BumpSignInEpoch{UserID: 1}, own},
+		"all sessions":     {attendance.BumpSignInEpoch{}, all},
 		"new secret":       {secret, all},
 		"another name":     {attendance.PutUser{UserID: 1, Name: "Ani"}, [3]bool{}},
-		"a single session": {attendance.EndSession{UserID: 1, ID: 1, Expires: attendance.MaxMillis}, [3]bool{}},
+		"a single session": {attendance.EndSignIn{UserID: 1, ID: 1, Expires: attendance.MaxMillis}, [3]bool{}},
 	} {
 		c := newScripts(t)
 		c.done(tt.change)
@@ -92,12 +92,12 @@ func TestAPITokenCannotOutliveItsRevocation(t *testing.T) {
 		attendance.EraseUser{UserID: 4},
 		attendance.PutUser{UserID: 4, Role: attendance.Teacher},
 		attendance.ReplaceSecrets{GroupID: 1, Kind: attendance.PrintedCards, Users: []uint64{3, 4}, Seed: [32]byte{1}},
-		attendance.BumpSessionEpoch{UserID: 2},
-		attendance.BumpSessionEpoch{},
-		attendance.EndSession{UserID: 2, ID: 1, Expires: attendance.MaxMillis},
-		attendance.RotateSecret{Name: attendance.SessionSecret, Value: make([]byte, 32)},
+		attendance.BumpSignInEpoch{UserID: 2},
+		attendance.BumpSignInEpoch{},
+		attendance.EndSignIn{UserID: 2, ID: 1, Expires: attendance.MaxMillis},
+		attendance.RotateSecret{Name: attendance.SignInSecret, Value: make([]byte, 32)},
 	} {
-		if o := c.send(viaToken(1, b)); o.Reason != attendance.NeedsSession || c.rows() != before {
+		if o := c.send(viaToken(1, b)); o.Reason != attendance.NeedsSignIn || c.rows() != before {
 			t.Errorf("%s %+v: %+v", b.Op(), b, o)
 		}
 	}
@@ -105,7 +105,7 @@ func TestAPITokenCannotOutliveItsRevocation(t *testing.T) {
 
 	teacher := command(apiToken(7))
 	teacher.Principal.ID = 3
-	if o := c.send(teacher); o.Reason != attendance.NeedsSession {
+	if o := c.send(teacher); o.Reason != attendance.NeedsSignIn {
 		t.Errorf("the API token of a teacher: %+v", o)
 	}
 	for _, foreign := range []uint64{2, 3, 9} {

@@ -221,7 +221,7 @@ func (a *applier) apply() (attendance.Outcome, error) {
 func needsCurrentMemberships(body attendance.Body) bool {
 	switch body.(type) {
 	case attendance.BeginDay, attendance.PutGroup, attendance.Join, attendance.Promote, attendance.UndoPromotion,
-		attendance.PutShift, attendance.RemoveUser, attendance.Undo:
+		attendance.PutTimeCorrection, attendance.RemoveUser, attendance.Undo:
 		return true
 	}
 	return false
@@ -251,12 +251,12 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.removeUser(body)
 	case attendance.SetPassword:
 		return a.setPassword(body)
-	case attendance.BumpSessionEpoch:
-		return a.bumpSessionEpoch(body)
-	case attendance.ListSession:
-		return a.quiet(a.listSession(body))
-	case attendance.EndSession:
-		return a.endSession(body)
+	case attendance.BumpSignInEpoch:
+		return a.bumpSignInEpoch(body)
+	case attendance.ListSignIn:
+		return a.quiet(a.listSignIn(body))
+	case attendance.EndSignIn:
+		return a.endSignIn(body)
 	case attendance.PutGroup:
 		return a.putGroup(body)
 	case attendance.DeleteGroup:
@@ -297,16 +297,16 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.setParams(body)
 	case attendance.SetClock:
 		return a.setClock(body)
-	case attendance.PutShift:
-		return a.quiet(a.putShift(body)) // corrects times that a wrong clock has recorded
+	case attendance.PutTimeCorrection:
+		return a.quiet(a.putTimeCorrection(body)) // corrects times that a wrong clock has recorded
 	case attendance.PutClockRun:
 		return a.quiet(a.putClockRun(body))
 	case attendance.Audit:
 		return a.decide(attendance.AuditNoted, attendance.AuditNote(body))
 	case attendance.SetLevel:
 		return a.quiet(a.setLevel(body))
-	case attendance.ExportMark:
-		return a.quiet(a.exportMark(body))
+	case attendance.PutWatermark:
+		return a.quiet(a.putWatermark(body))
 	case attendance.Prune:
 		if body.Daily() {
 			return a.quiet(attendance.NoReason, a.pruneDaily())

@@ -58,19 +58,19 @@ func TestCardsWithTheTimeBeforeAStepShareAProposedCorrection(t *testing.T) {
 	c.sendCardOf("from before the start", before)
 	c.sendCardOf("by a right clock, before the step", step.Began-20*aMinute)
 	c.sendCardOf("by the new clock", step.Began+30*aMinute)
-	if all := c.shifts(); len(all) != 0 {
+	if all := c.timeCorrections(); len(all) != 0 {
 		t.Fatalf("offers for right times: %+v", all)
 	}
 	c.sendCardOf("kept by the old clock", step.After-10*aMinute)
 	last := c.now
 	c.sendCardOf("just now by the old clock", last-by)
 
-	all := c.shifts()
+	all := c.timeCorrections()
 	if len(all) != 1 {
 		t.Fatalf("offers: %+v", all)
 	}
-	all[0].State = attendance.ShiftRunning
-	c.done(attendance.PutShift{Shift: all[0]})
+	all[0].State = attendance.TimeCorrectionRunning
+	c.done(attendance.PutTimeCorrection{TimeCorrection: all[0]})
 	c.wantArrivals(2, before, step.Began-20*aMinute, step.Began-10*aMinute, step.Began+30*aMinute, last)
 }
 
@@ -83,7 +83,7 @@ func TestCardWithTheTimeBeforeTwoQuickStepsGetsAProposedCorrection(t *testing.T)
 	c.beginStretch(anHour, false)
 	c.sendCardOf("by the old clock", c.now-15*anHour)
 
-	if all := c.shifts(); len(all) != 1 || all[0].By != 15*anHour {
+	if all := c.timeCorrections(); len(all) != 1 || all[0].By != 15*anHour {
 		t.Errorf("offers %+v, want one by 15 hours", all)
 	}
 }
@@ -97,12 +97,12 @@ func TestDecliningTheRunBeforeAStepProposesCorrectingTheRunAfterIt(t *testing.T)
 		step := c.beginStretch(-anHour, false)
 		c.readCard(1, "wrong", aCard)
 
-		var want []attendance.Shift
+		var want []attendance.TimeCorrection
 		if isRestarted {
 			want = append(want, attendance.ClockRuns{step, c.beginStretch(aDay, true)}.Offer(0, anHour))
 		}
 		c.decline(attendance.ClockRuns{first, step}.Offer(0, -anHour))
-		if got := c.shifts(); !slices.Equal(got, want) {
+		if got := c.timeCorrections(); !slices.Equal(got, want) {
 			t.Errorf("restarted %t: offers %+v, want %+v", isRestarted, got, want)
 		}
 	}
@@ -118,7 +118,7 @@ func TestDecliningTheRunBetweenOppositeStepsProposesCorrectingTheRunBefore(t *te
 	}
 
 	c.decline(all.Offer(1, anHour))
-	if got := c.shifts(); !slices.Equal(got, []attendance.Shift{all.Offer(0, -anHour)}) {
+	if got := c.timeCorrections(); !slices.Equal(got, []attendance.TimeCorrection{all.Offer(0, -anHour)}) {
 		t.Errorf("offers %+v, want that of the first stretch", got)
 	}
 }
@@ -132,11 +132,11 @@ func TestDecliningAClockRunEndsTheOpenQuestionsAboutEarlierOnes(t *testing.T) {
 		c.readCard(1, fmt.Sprint(day), aCard)
 	}
 	for i := range 3 {
-		c.done(attendance.PutShift{Shift: all.Offer(i, 0)})
+		c.done(attendance.PutTimeCorrection{TimeCorrection: all.Offer(i, 0)})
 	}
 
 	c.decline(all.Offer(1, 0))
-	if got := c.shifts(); !slices.Equal(got, []attendance.Shift{all.Offer(2, 0)}) {
+	if got := c.timeCorrections(); !slices.Equal(got, []attendance.TimeCorrection{all.Offer(2, 0)}) {
 		t.Errorf("offers %+v, want only the newest", got)
 	}
 }
@@ -150,20 +150,20 @@ func TestOperatorsDeclineActsAsAPersonsAndTheLeadersDoesNot(t *testing.T) {
 			all = append(all, c.beginStretch(aDay, true))
 			c.readCard(1, fmt.Sprint(day), aCard)
 		}
-		c.done(attendance.PutShift{Shift: all.Offer(0, 0)})
+		c.done(attendance.PutTimeCorrection{TimeCorrection: all.Offer(0, 0)})
 
 		declined := all.Offer(1, 0)
-		declined.State = attendance.ShiftDeclined
-		c.send(attendance.SystemCommand("n1", key, attendance.PutShift{Shift: declined}))
-		if got := c.shifts(); len(got) != left {
+		declined.State = attendance.TimeCorrectionDeclined
+		c.send(attendance.SystemCommand("n1", key, attendance.PutTimeCorrection{TimeCorrection: declined}))
+		if got := c.timeCorrections(); len(got) != left {
 			t.Errorf("key %q: offers %+v, want %d", key, got, left)
 		}
 	}
 }
 
-func (c *client) decline(s attendance.Shift) {
-	s.State = attendance.ShiftDeclined
-	answer := command(attendance.PutShift{Shift: s})
+func (c *client) decline(s attendance.TimeCorrection) {
+	s.State = attendance.TimeCorrectionDeclined
+	answer := command(attendance.PutTimeCorrection{TimeCorrection: s})
 	answer.Principal = attendance.Principal{Kind: attendance.UserPrincipal, ID: 1}
 	c.send(answer)
 }
@@ -181,8 +181,8 @@ func TestTimeCorrectionFindsADuplicateThatAnotherHasDecidedAgain(t *testing.T) {
 
 	for i, by := range []attendance.Millis{by - anHour, by} {
 		s := all.Offer(i, by)
-		s.State = attendance.ShiftRunning
-		c.done(attendance.PutShift{Shift: s})
+		s.State = attendance.TimeCorrectionRunning
+		c.done(attendance.PutTimeCorrection{TimeCorrection: s})
 	}
 	c.wantArrivals(2, first.At+by-anHour, second+by)
 }
@@ -197,13 +197,13 @@ func TestProposedCorrectionForADeviceOmitsCheckInsThatWereAlreadyMoved(t *testin
 	step := c.beginStretch(-anHour, false)
 	c.sendCardOf("first kept", start.Began+10*aMinute)
 	accepted := attendance.ClockRuns{start, step}.Offer(0, -anHour)
-	accepted.State = attendance.ShiftRunning
-	c.done(attendance.PutShift{Shift: accepted})
+	accepted.State = attendance.TimeCorrectionRunning
+	c.done(attendance.PutTimeCorrection{TimeCorrection: accepted})
 	c.sendCardOf("second kept", start.Began+90*aMinute)
 
-	for _, s := range c.shifts() {
-		s.State = attendance.ShiftRunning
-		c.done(attendance.PutShift{Shift: s})
+	for _, s := range c.timeCorrections() {
+		s.State = attendance.TimeCorrectionRunning
+		c.done(attendance.PutTimeCorrection{TimeCorrection: s})
 	}
 	c.wantArrivals(2, start.Began-50*aMinute, start.Began+30*aMinute, right)
 }

@@ -271,7 +271,7 @@ func (a *applier) applyRuleToCopy(
 		if other.CopyOf == tap.CopyOf {
 			err = a.CloseReview(e.Seq, out.Seq)
 		} else {
-			err = system.decideAgain(attendance.Shift{}, e, other)
+			err = system.decideAgain(attendance.TimeCorrection{}, e, other)
 		}
 		if err != nil {
 			return attendance.Outcome{}, err
@@ -309,7 +309,7 @@ func (a *applier) takeBackFirstSeen(replaced attendance.Event, copyOf uint64) er
 	}
 	for _, again := range append([]attendance.Event{e}, duplicates...) {
 		old, _ := again.Detail.(attendance.Tap)
-		if err := system.decideAgain(attendance.Shift{}, again, old); err != nil {
+		if err := system.decideAgain(attendance.TimeCorrection{}, again, old); err != nil {
 			return err
 		}
 	}

@@ -250,7 +250,7 @@ func (s *scenario) newCommand() attendance.Command {
 		through := pick(s.src, 0, m.seq, m.seq+1, m.seq/2, 1)
 		return command(attendance.Prune{Floor: max(1, around(floor)), ThroughSeq: through})
 	case roll == 29:
-		return command(attendance.ExportMark{
+		return command(attendance.PutWatermark{
 			Target: pick(s.src, "a", "b"), Seq: uint64(s.src.below(int(m.seq) + 2)), Retired: oneIn(s.src, 3),
 		})
 	case roll == 30:

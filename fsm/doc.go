@@ -185,8 +185,8 @@
 //
 // # Time corrections
 //
-// A time correction ([attendance.Shift]) moves data that was dated by a wrong clock. It runs in steps that the leader
-// proposes, and its progress is part of the state.
+// A time correction ([attendance.TimeCorrection]) moves data that was dated by a wrong clock. It runs in steps that the
+// leader proposes, and its progress is part of the state.
 //
 //   - Existing events never change. A new event withdraws the record, and the check-in is decided again under the
 //     duplicate rule, with the corrected time and the original sender. Duplicates are also decided again. Open reviews

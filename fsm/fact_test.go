@@ -43,7 +43,7 @@ func (c *client) marks(day attendance.Day) (marks []attendance.Mark) {
 		if err != nil {
 			c.t.Fatal(err)
 		}
-		marks = attendance.Judge(facts, day, c.now).Marks
+		marks = attendance.Evaluate(facts, day, c.now).Marks
 	})
 	return marks
 }
@@ -197,7 +197,7 @@ func TestRollCallReplacesTheEarlierOneOfItsSession(t *testing.T) {
 func TestRevisionsOfAMonthAreNumberedWithoutGaps(t *testing.T) {
 	c, day := newClass(t)
 	closing := func(group uint64, month attendance.DayRange, revision uint32, user uint64) attendance.Reason {
-		lines := []attendance.Line{{UserID: user, Days: make([]attendance.Letters, month.Len())}}
+		lines := []attendance.Line{{UserID: user, Days: make([]attendance.DayCodes, month.Len())}}
 		x := attendance.Closing{GroupID: group, Month: month.Since, Revision: revision, Name: "X", Lines: lines}
 		return c.do(attendance.PutFact{Content: x})[0].Reason
 	}

@@ -24,7 +24,7 @@ var populated = sync.OnceValues(func() ([]byte, error) {
 		command(attendance.CheckIn{UserID: 1, Kind: attendance.In, Age: 1_000}),
 		command(attendance.CheckIn{UserID: 2, Kind: attendance.In, Offline: true, ClientTime: starts[0] - 5_000}),
 		command(attendance.CheckIn{UserID: 3, Kind: attendance.In, Recorded: true}),
-		command(attendance.ExportMark{Target: "sql", Seq: 3}),
+		command(attendance.PutWatermark{Target: "sql", Seq: 3}),
 	}
 	for i := range commands[:9] {
 		commands[i].Key = "k" + string(rune('a'+i))

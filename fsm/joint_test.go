@@ -328,11 +328,11 @@ func (j *jointRun) change() attendance.Command {
 		j.params.KeyRetention = anyOf[attendance.Millis](j, 8, 45, 90) * attendance.DayMillis
 		body = attendance.SetParams{Params: j.params}
 	case n < 43:
-		return j.bySystem(attendance.ExportMark{Target: "x", Seq: j.meta().Seq, Retired: j.oneIn(2)})
+		return j.bySystem(attendance.PutWatermark{Target: "x", Seq: j.meta().Seq, Retired: j.oneIn(2)})
 	case n < 46:
 		last := j.meta().Seq
-		body = attendance.PutShift{Shift: attendance.Shift{
-			First: last - min(last-1, j.Uint64N(300)), Last: last, State: attendance.ShiftState(1 + j.IntN(3)),
+		body = attendance.PutTimeCorrection{TimeCorrection: attendance.TimeCorrection{
+			First: last - min(last-1, j.Uint64N(300)), Last: last, State: attendance.TimeCorrectionState(1 + j.IntN(3)),
 			Span: attendance.Span{From: j.past(), Until: j.now + 1},
 			By:   anyOf(j, 100_000, jointHour, 3*attendance.DayMillis) * anyOf[attendance.Millis](j, 1, -1),
 		}}

@@ -49,9 +49,9 @@ func (a *applier) saveLastDay(old attendance.User, day attendance.Day) error {
 	}
 
 	typ := attendance.UserUpdated
-	if endsSessions(old, u, "") {
+	if endsSignIns(old, u, "") {
 		typ = attendance.UserDeactivated
-		u.SessionEpoch++
+		u.SignInEpoch++
 	}
 	if err := a.saveUser(u, old); err != nil {
 		return err

@@ -22,7 +22,7 @@ func (c *client) wantAccount(user uint64, isActive bool, last attendance.Day) {
 	}
 }
 
-func TestCheckInIsJudgedByItsOwnDay(t *testing.T) {
+func TestCheckInIsEvaluatedByItsOwnDay(t *testing.T) {
 	c := newGate(t)
 	last := c.localDay()
 	c.done(identify(2, attendance.Card, aCard))
@@ -35,12 +35,12 @@ func TestCheckInIsJudgedByItsOwnDay(t *testing.T) {
 	c.wantAccount(2, false, last)
 }
 
-func TestLastDayEndsSessionsAndTokensOnce(t *testing.T) {
+func TestLastDayEndsSignInsAndTokensOnce(t *testing.T) {
 	c := newScripts(t)
 	c.done(attendance.PutGroup{Name: "X", Kind: attendance.Class})
 	last := c.localDay()
 	c.done(lastDay(2, last))
-	epoch, seq := c.user(2).SessionEpoch, c.meta().Seq
+	epoch, seq := c.user(2).SignInEpoch, c.meta().Seq
 
 	for range 2 {
 		c.now += attendance.DayMillis
@@ -50,7 +50,7 @@ func TestLastDayEndsSessionsAndTokensOnce(t *testing.T) {
 	if by := c.last().Principal.Kind; by != attendance.SystemPrincipal {
 		t.Errorf("the account was ended by %v", by)
 	}
-	if c.revokedTokens() != [3]bool{false, true, false} || c.user(2).SessionEpoch != epoch+1 || c.meta().Admins != 1 {
+	if c.revokedTokens() != [3]bool{false, true, false} || c.user(2).SignInEpoch != epoch+1 || c.meta().Admins != 1 {
 		t.Errorf("revoked %v, %+v, %d administrators", c.revokedTokens(), c.user(2), c.meta().Admins)
 	}
 }
@@ -60,9 +60,9 @@ func TestLeaversCommandIsRefusedBeforeTheDayBegins(t *testing.T) {
 	c.done(lastDay(1, c.localDay()))
 	c.now += attendance.DayMillis
 
-	bySession := command(attendance.Audit{Action: "backup.taken"})
-	bySession.Sender = attendance.Sender{Role: attendance.Admin, Session: 7}
-	if got := c.send(bySession).Reason; got != attendance.SessionEnded {
+	bySignIn := command(attendance.Audit{Action: "backup.taken"})
+	bySignIn.Sender = attendance.Sender{Role: attendance.Admin, SignIn: 7}
+	if got := c.send(bySignIn).Reason; got != attendance.SignInEnded {
 		t.Errorf("a session's command has the reason %q", got)
 	}
 	if got := c.send(viaToken(1, attendance.Audit{Action: "backup.taken"})).Reason; got != attendance.RevokedToken {
@@ -70,9 +70,9 @@ func TestLeaversCommandIsRefusedBeforeTheDayBegins(t *testing.T) {
 	}
 }
 
-func TestReturnRevivesNoSessionAndKeepsTheGap(t *testing.T) {
+func TestReturnRevivesNoSignInAndKeepsTheGap(t *testing.T) {
 	c := newGate(t)
-	last, epoch := c.localDay(), c.user(2).SessionEpoch
+	last, epoch := c.localDay(), c.user(2).SignInEpoch
 	c.done(lastDay(2, last))
 	c.now += 3 * attendance.DayMillis
 
@@ -80,8 +80,8 @@ func TestReturnRevivesNoSessionAndKeepsTheGap(t *testing.T) {
 	c.wantAccount(2, true, 0)
 	u := c.user(2)
 	days := query(c, func(r *store.ReadTx) (attendance.DaySet, error) { return r.InactiveDays(u) })
-	if len(days) != 1 || days[0] != (attendance.DayRange{Since: last + 1, Until: last + 3}) || u.SessionEpoch == epoch {
-		t.Errorf("inactive on %v, with the epoch %d", days, u.SessionEpoch)
+	if len(days) != 1 || days[0] != (attendance.DayRange{Since: last + 1, Until: last + 3}) || u.SignInEpoch == epoch {
+		t.Errorf("inactive on %v, with the epoch %d", days, u.SignInEpoch)
 	}
 }
 

@@ -91,7 +91,7 @@ func (a *applier) admitChoice(old attendance.Fact, g attendance.Guardian) (atten
 
 	stored, _ := old.Content.(attendance.Guardian)
 	stored.Choice = g.Choice
-	if stored != g || link.Session(g.Phone) != a.Sender.Session {
+	if stored != g || link.SignIn(g.Phone) != a.Sender.SignIn {
 		return attendance.FactChanged, nil
 	}
 	return attendance.NoReason, nil
@@ -116,7 +116,7 @@ func (a *applier) storedGuardian(old attendance.Fact, g attendance.Guardian) att
 // pupil is deactivated.
 func CheckGuardian(tx *store.ReadTx, pupil uint64, s attendance.Sender) (attendance.Reason, error) {
 	link, ok, errLink := found(OpenLink(tx, pupil))
-	secret, _, errSecret := found(tx.Secret(attendance.SessionSecret))
+	secret, _, errSecret := found(tx.Secret(attendance.SignInSecret))
 	guardians, err := tx.Guardians(pupil)
 	if err := cmp.Or(errLink, errSecret, err); err != nil {
 		return attendance.NoReason, err
@@ -126,11 +126,11 @@ func CheckGuardian(tx *store.ReadTx, pupil uint64, s attendance.Sender) (attenda
 		g, _ := f.Content.(attendance.Guardian)
 		// The session must derive from the current link and from one of the guardians' current numbers, and must be
 		// signed with the current secret.
-		if ok && g.Phone != "" && link.Session(g.Phone) == s.Session && s.Secret == secret.ID {
+		if ok && g.Phone != "" && link.SignIn(g.Phone) == s.SignIn && s.Secret == secret.ID {
 			return attendance.NoReason, nil
 		}
 	}
-	return attendance.SessionEnded, nil
+	return attendance.SignInEnded, nil
 }
 
 // OpenLink returns the link of an active pupil, or store.ErrNotFound. A link is the secret URL at which guardians view

@@ -21,12 +21,12 @@ func newFamilyAt(t *testing.T, level uint32) (*client, attendance.Command) {
 	c := newPupils(t, level)
 	c.level = level
 	day := c.tap(3).Day
-	c.done(attendance.RotateSecret{Name: attendance.SessionSecret, Value: make([]byte, 32)})
+	c.done(attendance.RotateSecret{Name: attendance.SignInSecret, Value: make([]byte, 32)})
 	c.done(guardianOf(2, "Wagiyem", mothersPhone))
 	c.done(attendance.PutFact{Content: firstLink})
 	return c, attendance.Command{
 		Principal: attendance.Principal{Kind: attendance.GuardianPrincipal, ID: 2}, Node: "n1",
-		Sender: attendance.Sender{Session: firstLink.Session(mothersPhone), Secret: 1},
+		Sender: attendance.Sender{SignIn: firstLink.SignIn(mothersPhone), Secret: 1},
 		Body: attendance.PutFact{Content: attendance.Note{
 			UserID: 2, Dates: attendance.Dates{First: day, Last: day}, Code: attendance.Sick,
 			State: attendance.Requested, ByGuardian: true,
@@ -35,10 +35,10 @@ func newFamilyAt(t *testing.T, level uint32) (*client, attendance.Command) {
 }
 
 func TestRequestOfAGuardianNeedsTheLinkAndTheNumber(t *testing.T) {
-	const ended = attendance.SessionEnded
+	const ended = attendance.SignInEnded
 	replaced := attendance.Link{UserID: 2, Change: attendance.LinkReplaced, Secret: strings.Repeat("b", 26)}
 	unlocked := attendance.Link{UserID: 2, Change: attendance.LinkUnlocked}
-	secret := attendance.RotateSecret{Name: attendance.SessionSecret, Value: make([]byte, 32), DropPrevious: true}
+	secret := attendance.RotateSecret{Name: attendance.SignInSecret, Value: make([]byte, 32), DropPrevious: true}
 	for name, tt := range map[string]struct {
 		before attendance.Body
 		want   attendance.Reason
@@ -51,7 +51,7 @@ func TestRequestOfAGuardianNeedsTheLinkAndTheNumber(t *testing.T) {
 		"new secret":      {secret, ended},
 		"another name":    {guardianOf(2, "Ibu Wagiyem", mothersPhone), attendance.NoReason},
 		"link unlocked":   {attendance.PutFact{Content: unlocked}, attendance.NoReason},
-		"pupil signs out": {attendance.BumpSessionEpoch{UserID: 2}, attendance.NoReason},
+		"pupil signs out": {attendance.BumpSignInEpoch{UserID: 2}, attendance.NoReason},
 	} {
 		c, request := newFamily(t)
 		if put, _ := tt.before.(attendance.PutFact); put.Content != nil && put.Kind() == attendance.GuardianFact {

@@ -19,7 +19,7 @@ type model struct {
 	records                         []*attendance.Record
 	keys                            map[modelKey]modelRow
 	open                            map[uint64]modelReview // by seq of the event
-	marks                           map[string]uint64
+	watermarks                      map[string]uint64
 
 	level     uint32               // of the present entry
 	sender    attendance.Principal // of the present command
@@ -49,7 +49,10 @@ type modelReview struct {
 }
 
 func newModel() *model {
-	return &model{params: attendance.DefaultParams(), keys: map[modelKey]modelRow{}, open: map[uint64]modelReview{}, marks: map[string]uint64{}}
+	return &model{
+		params: attendance.DefaultParams(), keys: map[modelKey]modelRow{}, open: map[uint64]modelReview{},
+		watermarks: map[string]uint64{},
+	}
 }
 
 // protected returns the part of a body that the idempotency key protects: the fields of the client,
@@ -179,14 +182,14 @@ func (m *model) decide(proposed attendance.Millis, body attendance.Body) attenda
 		}
 		m.setBack += m.clock - b.Clock
 		m.clock = b.Clock
-	case attendance.ExportMark:
+	case attendance.PutWatermark:
 		switch {
 		case b.Retired: // its seq is ignored
-			delete(m.marks, b.Target)
+			delete(m.watermarks, b.Target)
 		case b.Seq > m.seq:
 			return refuse(attendance.UnknownSeq)
 		default:
-			m.marks[b.Target] = b.Seq
+			m.watermarks[b.Target] = b.Seq
 		}
 	case attendance.Prune:
 		return m.prune(b)
@@ -348,8 +351,8 @@ func (m *model) prune(b attendance.Prune) attendance.Outcome {
 	case b.ThroughSeq > m.seq:
 		return refuse(attendance.UnknownSeq)
 	}
-	for _, mark := range m.marks {
-		if b.ThroughSeq > 0 && b.ThroughSeq+m.params.ExportMargin > mark {
+	for _, watermark := range m.watermarks {
+		if b.ThroughSeq > 0 && b.ThroughSeq+m.params.ExportMargin > watermark {
 			return refuse(attendance.NotExported)
 		}
 	}

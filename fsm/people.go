@@ -86,8 +86,8 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 	}
 
 	// Raising the epoch invalidates all existing sign-ins of the user.
-	if endsSessions(old, u, b.PasswordHash) {
-		u.SessionEpoch++
+	if endsSignIns(old, u, b.PasswordHash) {
+		u.SignInEpoch++
 	}
 	if b.UserID == 0 {
 		a.SetMeta(func(m *store.Meta) {
@@ -113,9 +113,9 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 	return out, err
 }
 
-// endsSessions reports whether a change ends the sessions of an existing user: it sets a password
+// endsSignIns reports whether a change ends the sessions of an existing user: it sets a password
 // or deactivates the user.
-func endsSessions(old, u attendance.User, passwordHash string) bool {
+func endsSignIns(old, u attendance.User, passwordHash string) bool {
 	return old.ID != 0 && (passwordHash != "" || (old.Active && !u.Active))
 }
 
@@ -200,29 +200,29 @@ func (a *applier) savePassword(u attendance.User, hash string) error {
 	)
 }
 
-// bumpSessionEpoch signs a user out on all devices, by raising the epoch that a valid session must have. If b.UserID is
+// bumpSignInEpoch signs a user out on all devices, by raising the epoch that a valid session must have. If b.UserID is
 // 0, it signs out all users, and revokes all API tokens.
-func (a *applier) bumpSessionEpoch(b attendance.BumpSessionEpoch) (attendance.Outcome, error) {
+func (a *applier) bumpSignInEpoch(b attendance.BumpSignInEpoch) (attendance.Outcome, error) {
 	if b.UserID == 0 {
 		if err := a.revokeAPITokens(0); err != nil {
 			return attendance.Outcome{}, err
 		}
 		var epoch uint64
 		a.SetMeta(func(m *store.Meta) {
-			m.SessionEpoch++
-			epoch = m.SessionEpoch
+			m.SignInEpoch++
+			epoch = m.SignInEpoch
 		})
-		return a.decide(attendance.SessionsEnded, attendance.SessionsChange{Epoch: epoch})
+		return a.decide(attendance.SignInsEnded, attendance.SignInsChange{Epoch: epoch})
 	}
-	return a.endSessions(attendance.SessionsEnded, b.UserID, "")
+	return a.endSignIns(attendance.SignInsEnded, b.UserID, "")
 }
 
 func (a *applier) setPassword(b attendance.SetPassword) (attendance.Outcome, error) {
-	return a.endSessions(attendance.PasswordSet, b.UserID, b.PasswordHash)
+	return a.endSignIns(attendance.PasswordSet, b.UserID, b.PasswordHash)
 }
 
-// endSessions ends the sessions of a user. It also replaces the password if there is a new one.
-func (a *applier) endSessions(typ attendance.EventType, id uint64, passwordHash string) (attendance.Outcome, error) {
+// endSignIns ends the sessions of a user. It also replaces the password if there is a new one.
+func (a *applier) endSignIns(typ attendance.EventType, id uint64, passwordHash string) (attendance.Outcome, error) {
 	old, reason, err := a.changeableAccount(id)
 	if err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, id, err)
@@ -231,18 +231,18 @@ func (a *applier) endSessions(typ attendance.EventType, id uint64, passwordHash 
 		return attendance.Outcome{}, err
 	}
 	// If another person signs the user out, the user's phone may be lost or replaced. Forget the known phones.
-	if typ == attendance.SessionsEnded && !a.sentBy(id) {
+	if typ == attendance.SignInsEnded && !a.sentBy(id) {
 		if err := a.PutPhones(id, attendance.Phones{}); err != nil {
 			return attendance.Outcome{}, err
 		}
 	}
 	u := old
-	u.SessionEpoch++
+	u.SignInEpoch++
 	u.UpdatedAt = a.Meta().Clock
 	if err := a.saveUser(u, old); err != nil {
 		return attendance.Outcome{}, err
 	}
-	return a.decide(typ, attendance.SessionsChange{UserID: id, Epoch: u.SessionEpoch})
+	return a.decide(typ, attendance.SignInsChange{UserID: id, Epoch: u.SignInEpoch})
 }
 
 // putGroup creates or changes a group, such as a class. Its members and teachers change from today on.
@@ -403,7 +403,7 @@ func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
 		if b.Scope == attendance.APIScope {
 			// An API token acts as its creator, who must be an administrator.
 			if admin, err := a.sentByAdmin(); err != nil || !admin {
-				return a.refuseOrFail(attendance.NeedsSession, 0, err)
+				return a.refuseOrFail(attendance.NeedsSignIn, 0, err)
 			}
 			token.Owner = a.Principal.ID
 		}

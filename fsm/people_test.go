@@ -177,7 +177,7 @@ func TestUsers(t *testing.T) {
 			if e.Type != attendance.UserCreated || e.Detail.(attendance.UserChange).User != c.user(want) {
 				t.Fatalf("event %+v, user %+v", e, c.user(want))
 			}
-			if u := c.user(want); u.CreatedAt != c.now || u.UpdatedAt != c.now || u.SessionEpoch != 0 {
+			if u := c.user(want); u.CreatedAt != c.now || u.UpdatedAt != c.now || u.SignInEpoch != 0 {
 				t.Fatalf("%+v at %d", u, c.now)
 			}
 		}
@@ -212,7 +212,7 @@ func TestUsers(t *testing.T) {
 			{attendance.PutUser{Email: "b@x"}, func(u *attendance.User) { u.Email = "b@x" }},
 			{attendance.PutUser{Role: admin}, func(u *attendance.User) { u.Role = admin }},
 			{attendance.PutUser{Role: student}, func(u *attendance.User) { u.Role = student }},
-			{attendance.PutUser{Active: new(false)}, func(u *attendance.User) { u.Active, u.SessionEpoch = false, 1 }},
+			{attendance.PutUser{Active: new(false)}, func(u *attendance.User) { u.Active, u.SignInEpoch = false, 1 }},
 			{attendance.PutUser{Name: "Newer"}, func(u *attendance.User) { u.Name = "Newer" }},
 			{attendance.PutUser{Active: new(true)}, func(u *attendance.User) { u.Active = true }},
 		} {
@@ -271,14 +271,14 @@ func TestUsers(t *testing.T) {
 		c := newClient(t)
 		for _, b := range []attendance.Body{
 			person(7, "a@x", student, true), attendance.DeactivateUser{UserID: 7}, attendance.SetPassword{UserID: 7, PasswordHash: "h"},
-			attendance.BumpSessionEpoch{UserID: 7},
+			attendance.BumpSignInEpoch{UserID: 7},
 		} {
 			c.refused(b, attendance.UnknownUser)
 		}
 	})
 }
 
-func TestSessions(t *testing.T) {
+func TestSignIns(t *testing.T) {
 	c := newClient(t)
 	c.done(attendance.PutUser{Name: "N", Email: "a@x", Role: student, Active: new(true), PasswordHash: "one"})
 	for _, tt := range []struct {
@@ -294,7 +294,7 @@ func TestSessions(t *testing.T) {
 		{"a password in PutUser ends them", attendance.PutUser{
 			UserID: 1, Name: "N", Email: "a@x", Role: student, Active: new(true), PasswordHash: "three",
 		}, 2, "three", attendance.UserUpdated},
-		{"sessions of one user", attendance.BumpSessionEpoch{UserID: 1}, 3, "three", attendance.SessionsEnded},
+		{"sessions of one user", attendance.BumpSignInEpoch{UserID: 1}, 3, "three", attendance.SignInsEnded},
 		{"deactivation ends them", attendance.DeactivateUser{UserID: 1}, 4, "three", attendance.UserDeactivated},
 		{"a second deactivation changes nothing", attendance.DeactivateUser{UserID: 1}, 4, "three", attendance.UserDeactivated},
 		{"reactivation keeps sessions", person(1, "a@x", student, true), 4, "three", attendance.UserUpdated},
@@ -303,16 +303,18 @@ func TestSessions(t *testing.T) {
 		c.done(tt.body)
 		hash := ""
 		view(t, c.Machine, func(r *store.ReadTx) { hash = r.PasswordHash(1) })
-		if u := c.user(1); u.SessionEpoch != tt.epoch || hash != tt.hash || c.last().Type != tt.typ || u.UpdatedAt != c.now {
+		if u := c.user(1); u.SignInEpoch != tt.epoch || hash != tt.hash || c.last().Type != tt.typ ||
+			u.UpdatedAt != c.now {
 			t.Fatalf("%s: %+v, hash %q, event %s", tt.name, u, hash, c.last().Type)
 		}
 		if eventsContain(c, "three") || eventsContain(c, "two") {
 			t.Fatalf("%s: a password hash is in an event", tt.name)
 		}
 	}
-	c.done(attendance.BumpSessionEpoch{})
-	c.done(attendance.BumpSessionEpoch{})
-	if m := c.meta(); m.SessionEpoch != 2 || c.user(1).SessionEpoch != 5 || c.last().Detail != (attendance.SessionsChange{Epoch: 2}) {
+	c.done(attendance.BumpSignInEpoch{})
+	c.done(attendance.BumpSignInEpoch{})
+	if m := c.meta(); m.SignInEpoch != 2 || c.user(1).SignInEpoch != 5 ||
+		c.last().Detail != (attendance.SignInsChange{Epoch: 2}) {
 		t.Fatalf("all users: %+v, %+v", m, c.last())
 	}
 }
@@ -617,21 +619,21 @@ func TestExportMarks(t *testing.T) {
 		return m
 	}
 	c.do(attendance.Audit{Action: "a"}, attendance.Audit{Action: "a"}, attendance.Audit{Action: "a"})
-	c.refused(attendance.ExportMark{Target: "sql", Seq: 4}, attendance.UnknownSeq)
-	c.done(attendance.ExportMark{Target: "sql", Seq: 3})
-	c.done(attendance.ExportMark{Target: "sql", Seq: 2}) // a database restored from a backup
-	c.done(attendance.ExportMark{Target: "sql", Seq: 2})
+	c.refused(attendance.PutWatermark{Target: "sql", Seq: 4}, attendance.UnknownSeq)
+	c.done(attendance.PutWatermark{Target: "sql", Seq: 3})
+	c.done(attendance.PutWatermark{Target: "sql", Seq: 2}) // a database restored from a backup
+	c.done(attendance.PutWatermark{Target: "sql", Seq: 2})
 	if diff := cmp.Diff(map[string]uint64{"sql": 2}, marks()); diff != "" {
 		t.Fatal(diff)
 	}
 	for i := 1; i < attendance.MaxTargets; i++ {
-		c.done(attendance.ExportMark{Target: fmt.Sprintf("t%d", i)})
+		c.done(attendance.PutWatermark{Target: fmt.Sprintf("t%d", i)})
 	}
-	c.refused(attendance.ExportMark{Target: "more"}, attendance.TooMany)
-	c.done(attendance.ExportMark{Target: "sql", Seq: 3})
-	c.done(attendance.ExportMark{Target: "t1", Retired: true})
-	c.done(attendance.ExportMark{Target: "t1", Retired: true}) // retired before
-	c.done(attendance.ExportMark{Target: "more"})
+	c.refused(attendance.PutWatermark{Target: "more"}, attendance.TooMany)
+	c.done(attendance.PutWatermark{Target: "sql", Seq: 3})
+	c.done(attendance.PutWatermark{Target: "t1", Retired: true})
+	c.done(attendance.PutWatermark{Target: "t1", Retired: true}) // retired before
+	c.done(attendance.PutWatermark{Target: "more"})
 	if n := len(marks()); n != attendance.MaxTargets {
 		t.Fatalf("%d targets", n)
 	}
@@ -650,8 +652,8 @@ func TestPruneWaitsForExports(t *testing.T) {
 		c.do(attendance.Audit{Action: "a"})
 	}
 	floor := c.now // includes all events so far
-	c.done(attendance.ExportMark{Target: "fast", Seq: 10})
-	c.done(attendance.ExportMark{Target: "slow", Seq: 6})
+	c.done(attendance.PutWatermark{Target: "fast", Seq: 10})
+	c.done(attendance.PutWatermark{Target: "slow", Seq: 6})
 	c.now += p.Deferral + p.Window + p.KeyRetention
 	c.refused(attendance.Prune{Floor: floor, ThroughSeq: 5}, attendance.NotExported)
 	c.refused(attendance.Prune{Floor: floor, ThroughSeq: 11}, attendance.UnknownSeq)
@@ -660,10 +662,10 @@ func TestPruneWaitsForExports(t *testing.T) {
 	if m := c.meta(); m.FirstSeq != 5 || m.Floor != floor {
 		t.Fatalf("first event %d, floor %d", m.FirstSeq, m.Floor)
 	}
-	c.done(attendance.ExportMark{Target: "slow", Retired: true})
+	c.done(attendance.PutWatermark{Target: "slow", Retired: true})
 	c.refused(attendance.Prune{Floor: floor, ThroughSeq: 9}, attendance.NotExported)
 	c.done(attendance.Prune{Floor: floor, ThroughSeq: 8})
-	c.done(attendance.ExportMark{Target: "fast", Retired: true})
+	c.done(attendance.PutWatermark{Target: "fast", Retired: true})
 	c.done(attendance.Prune{Floor: floor, ThroughSeq: 10})
 	if m := c.meta(); m.FirstSeq != 11 || m.Seq != 10 {
 		t.Fatalf("events %d … %d", m.FirstSeq, m.Seq)
@@ -854,7 +856,7 @@ func TestCommitHasTheEventsOfItsEntry(t *testing.T) {
 	var got []string
 	c.Subscribe(func(m Commit) { got = append(got, fmt.Sprintf("%d: %d…%d", m.Index, m.FirstSeq, m.LastSeq())) })
 	c.do(person(0, "a@x", student, true), person(0, "a@x", student, true))
-	c.do(attendance.ExportMark{Target: "a"})
+	c.do(attendance.PutWatermark{Target: "a"})
 	c.do(attendance.Audit{Action: "a"})
 	if diff := cmp.Diff([]string{"1: 1…2", "2: 3…2", "3: 3…3"}, got); diff != "" {
 		t.Fatal(diff)
@@ -984,13 +986,13 @@ func TestDeletionWaitsForCurrentExportMarks(t *testing.T) {
 	}
 	floor := c.now
 	c.now += p.Deferral + p.Window + p.KeyRetention
-	c.done(attendance.ExportMark{Target: "sql", Seq: 300})
+	c.done(attendance.PutWatermark{Target: "sql", Seq: 300})
 	c.done(attendance.Prune{Floor: floor, ThroughSeq: 300})
 	first := c.meta().FirstSeq
 	if first == 1 || first > 100 {
 		t.Fatalf("one entry deletes too many events: first event %d", first)
 	}
-	c.done(attendance.ExportMark{Target: "sql", Seq: 100}) // restored from a backup
+	c.done(attendance.PutWatermark{Target: "sql", Seq: 100}) // restored from a backup
 	for range 10 {
 		c.do(attendance.Audit{Action: "a"})
 	}

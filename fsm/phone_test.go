@@ -52,13 +52,13 @@ func TestRetryKeepsTheFirstProofAndChangesNoPhone(t *testing.T) {
 	c.wantPhone(0, signedBy(20, 2), attendance.KnownPhone, 0)
 }
 
-func TestOnlyAnotherUserDeletesThePhonesByEndingSessions(t *testing.T) {
+func TestOnlyAnotherUserDeletesThePhonesByEndingSignIns(t *testing.T) {
 	c := newPupils(t, attendance.Level)
 	c.wantPhone(0, signedBy(10, 2), attendance.KnownPhone, 0)
 	own := signedBy(0, 2)
-	own.Body = attendance.BumpSessionEpoch{UserID: 2}
+	own.Body = attendance.BumpSignInEpoch{UserID: 2}
 	c.send(own)
-	c.done(attendance.BumpSessionEpoch{})
+	c.done(attendance.BumpSignInEpoch{})
 	c.wantPhone(0, signedBy(20, 2), attendance.NewPhone, 0)
 	c.done(own.Body)
 	c.wantPhone(0, signedBy(20, 2), attendance.KnownPhone, 0)

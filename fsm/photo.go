@@ -59,7 +59,7 @@ func (a *applier) beginPhoto(
 		Sender: a.Principal, Size: b.Size, Sum: b.Sum, AddedOn: a.today(), DecidedOn: decidedOn,
 	}
 	if a.Principal.Kind == attendance.GuardianPrincipal {
-		p.Session = a.Sender.Session
+		p.SignIn = a.Sender.SignIn
 	}
 	return attendance.NoReason, a.savePhoto(p, note)
 }

@@ -317,7 +317,7 @@ func TestGuardianSendsPhotosOnlyForOwnRequests(t *testing.T) {
 	c.done(guardianOf(2, "Sugeng", fathersPhone))
 	request.Body = attendance.PutPhoto{NoteID: own, Remove: true}
 	father := request
-	father.Sender.Session = firstLink.Session(fathersPhone)
+	father.Sender.SignIn = firstLink.SignIn(fathersPhone)
 	if o := c.send(father); o.Reason != attendance.UnknownFact {
 		t.Errorf("removal by the other guardian: %+v", o)
 	}
@@ -326,7 +326,7 @@ func TestGuardianSendsPhotosOnlyForOwnRequests(t *testing.T) {
 	}
 
 	c.done(attendance.DeactivateUser{UserID: 2})
-	if reason := c.sendPhoto(request, own, []byte{2}); reason != attendance.SessionEnded {
+	if reason := c.sendPhoto(request, own, []byte{2}); reason != attendance.SignInEnded {
 		t.Errorf("after the session has ended: %q", reason)
 	}
 }

@@ -284,7 +284,7 @@ func TestReplaysAreSkipped(t *testing.T) {
 // pbEntry encodes an entry that EncodeEntry would refuse.
 func pbEntry(change func(*pb.Entry)) []byte {
 	e := &pb.Entry{Level: 1, ClusterId: ownCluster[:], ProposedAtMs: 1_770_000_000_000, Commands: []*pb.Command{{
-		Op: pb.Op(attendance.OpBumpSessionEpoch), PrincipalKind: 3, NodeId: "n1",
+		Op: pb.Op(attendance.OpBumpSignInEpoch), PrincipalKind: 3, NodeId: "n1",
 	}}}
 	change(e)
 	data, err := proto.Marshal(e)

@@ -83,10 +83,10 @@ func TestUndoOfARemovalAcceptsTheScansOfEachDay(t *testing.T) {
 // firstCode returns a user's code for the first session of a day.
 func (w week) firstCode(user uint64, day attendance.Day) attendance.Code {
 	w.t.Helper()
-	judged := query(w.client, func(r *store.ReadTx) ([]store.Judged, error) {
-		return r.Turnouts(day.Only(), w.now).Letters([]uint64{user})
+	evaluated := query(w.client, func(r *store.ReadTx) ([]store.UserCodes, error) {
+		return r.Turnouts(day.Only(), w.now).Codes([]uint64{user})
 	})
-	return judged[0].Letters[0][0]
+	return evaluated[0].Codes[0][0]
 }
 
 func TestRegainedDayIsUnknownIfItsScanIsLost(t *testing.T) {

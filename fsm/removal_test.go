@@ -13,7 +13,7 @@ func (c classes) closeMonth(group uint64, day attendance.Day, users ...uint64) {
 	c.t.Helper()
 	x := attendance.Closing{GroupID: group, Month: day.Month().Since, Revision: 1, Name: "Class"}
 	for _, id := range users {
-		x.Lines = append(x.Lines, attendance.Line{UserID: id, Days: make([]attendance.Letters, day.Month().Len())})
+		x.Lines = append(x.Lines, attendance.Line{UserID: id, Days: make([]attendance.DayCodes, day.Month().Len())})
 	}
 	c.done(attendance.PutFact{Content: x})
 }
@@ -112,7 +112,7 @@ func TestSenderAndLastAdministratorAreNotRemoved(t *testing.T) {
 	c := newScripts(t)
 	c.refused(attendance.RemoveUser{UserID: 1}, attendance.OwnCase)
 	c.refused(attendance.RemoveUser{UserID: 9}, attendance.UnknownUser)
-	if got := c.send(viaToken(1, attendance.RemoveUser{UserID: 2})).Reason; got != attendance.NeedsSession {
+	if got := c.send(viaToken(1, attendance.RemoveUser{UserID: 2})).Reason; got != attendance.NeedsSignIn {
 		t.Errorf("a token that removes an administrator gets the reason %q", got)
 	}
 

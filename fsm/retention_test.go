@@ -82,7 +82,7 @@ func (c *client) tap(seq uint64) attendance.Tap { return c.event(seq).Detail.(at
 func TestErasureRemovesPersonalDataAndKeepsRecords(t *testing.T) {
 	for _, level := range []uint32{1, attendance.Level} {
 		c := newPupils(t, level)
-		c.done(attendance.ListSession{UserID: 1, ID: 1, Expires: c.now + year})
+		c.done(attendance.ListSignIn{UserID: 1, ID: 1, Expires: c.now + year})
 		c.refused(attendance.EraseUser{UserID: 1}, attendance.ActiveUser)
 		c.refused(attendance.EraseUser{UserID: 9}, attendance.UnknownUser)
 		c.erase(1)
@@ -95,9 +95,9 @@ func TestErasureRemovesPersonalDataAndKeepsRecords(t *testing.T) {
 			}
 			view(t, c.Machine, func(r *store.ReadTx) {
 				records, _, errRecords := r.Attendances(store.Query{UserID: 1, To: attendance.Forever, Limit: 9})
-				sessions, errSessions := r.SignIns(1)
-				if err := errors.Join(errRecords, errSessions); err != nil || len(records) != 1 || len(sessions) != 0 {
-					t.Errorf("level %d, %s: records %v, sessions %v, %v", level, when, records, sessions, err)
+				signIns, errSignIns := r.SignIns(1)
+				if err := errors.Join(errRecords, errSignIns); err != nil || len(records) != 1 || len(signIns) != 0 {
+					t.Errorf("level %d, %s: records %v, sessions %v, %v", level, when, records, signIns, err)
 				}
 			})
 			c.wantValidBackup()
@@ -248,7 +248,7 @@ func TestRetentionKeepsTheMarginBehindAnExport(t *testing.T) {
 	c.done(attendance.SetParams{Params: p})
 	c.pruneAfter(4 * year)
 	for mark := uint64(3); mark <= 5; mark++ {
-		c.done(attendance.ExportMark{Target: "sql", Seq: mark})
+		c.done(attendance.PutWatermark{Target: "sql", Seq: mark})
 		c.pruneAfter(noticeDays * attendance.DayMillis)
 		if first := c.meta().FirstSeq; first != mark-1 {
 			t.Errorf("mark %d: first event %d", mark, first)
@@ -260,11 +260,11 @@ func TestCorrectionStopsADeletionThatHasStarted(t *testing.T) {
 	for name, correct := range corrections {
 		c, day := newClass(t)
 		c.keepYears(3)
-		c.done(attendance.ExportMark{Target: "sql"}) // delays the deletion
+		c.done(attendance.PutWatermark{Target: "sql"}) // delays the deletion
 		c.pruneAfter(10 * year)
 		c.pruneAfter(noticeDays * attendance.DayMillis)
 		correct(c)
-		c.done(attendance.ExportMark{Target: "sql", Retired: true})
+		c.done(attendance.PutWatermark{Target: "sql", Retired: true})
 		c.pruneAfter(attendance.DayMillis)
 		if next := c.do(arrivalOf(1))[0]; c.meta().FirstSeq != 1 || next.Status != attendance.AcceptedStatus {
 			t.Errorf("%s: first event %d, next check-in %+v", name, c.meta().FirstSeq, next)

@@ -117,7 +117,7 @@ func (a *applier) factsOf(b attendance.PutRoll) (facts []attendance.Fact, _ atte
 	if err != nil {
 		return nil, attendance.NoReason, err
 	}
-	for _, l := range b.Letters {
+	for _, l := range b.Codes {
 		for _, content := range b.Facts(l, known) {
 			facts = append(facts, attendance.Fact{Content: content})
 		}

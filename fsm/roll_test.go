@@ -10,9 +10,9 @@ import (
 )
 
 // rollOf returns a roll call of group 1 that is derived from the current state.
-func (c *client) rollOf(day attendance.Day, letters ...attendance.RollLetter) attendance.PutRoll {
+func (c *client) rollOf(day attendance.Day, codes ...attendance.RollCode) attendance.PutRoll {
 	call := attendance.RollCall{GroupID: 1, Day: day, Session: 1}
-	return attendance.PutRoll{Seq: c.meta().Seq, Call: call, Letters: letters, Reason: "roll call"}
+	return attendance.PutRoll{Seq: c.meta().Seq, Call: call, Codes: codes, Reason: "roll call"}
 }
 
 // wantRollFacts checks the number of facts about pupil 2, about pupil 3, and of the roll calls of group 1.
@@ -34,13 +34,13 @@ func (c *client) sendRoll(roll attendance.PutRoll) attendance.Outcome {
 	return c.send(cmd)
 }
 
-func present(user uint64) attendance.RollLetter {
-	return attendance.RollLetter{UserID: user, Corrected: attendance.Present}
+func present(user uint64) attendance.RollCode {
+	return attendance.RollCode{UserID: user, Corrected: attendance.Present}
 }
 
 func TestRollCallIsStoredWholeOrNotAtAll(t *testing.T) {
 	c, day := newTrip(t)
-	sick := attendance.RollLetter{UserID: 3, Clears: true, Note: attendance.Sick}
+	sick := attendance.RollCode{UserID: 3, Clears: true, Note: attendance.Sick}
 	c.refused(c.rollOf(day, present(2), sick, present(99)), attendance.UnknownUser)
 	c.refused(c.rollOf(day, present(1), present(2), sick), attendance.OwnCase)
 	roll := c.rollOf(day, present(2), sick)
@@ -119,7 +119,7 @@ func TestLargestRollCallFitsInACommand(t *testing.T) {
 	roll := c.rollOf(day)
 	for i := range uint64(attendance.MaxMissing) {
 		id := math.MaxInt64/attendance.MaxMissing*i + 4
-		roll.Letters = append(roll.Letters, attendance.RollLetter{UserID: id, Clears: true, Note: attendance.Sick})
+		roll.Codes = append(roll.Codes, attendance.RollCode{UserID: id, Clears: true, Note: attendance.Sick})
 		roll.Call.Missing, roll.Withdrawn = append(roll.Call.Missing, id), append(roll.Withdrawn, id)
 	}
 	c.refused(roll, attendance.FactChanged)

@@ -22,28 +22,28 @@ func (a *applier) admit() (attendance.Reason, error) {
 	return a.admitToken()
 }
 
-// CheckSender checks a user's login session against the state. It returns SessionEnded or RoleChanged if the session's
+// CheckSender checks a user's login session against the state. It returns SignInEnded or RoleChanged if the session's
 // commands must be refused, and NoReason otherwise.
 func CheckSender(tx *store.ReadTx, user uint64, s attendance.Sender) (attendance.Reason, error) {
 	u, _, err := found(tx.User(user))
 	if err != nil {
 		return attendance.NoReason, err
 	}
-	stored, _, err := found(tx.SignIn(user, s.Session))
+	stored, _, err := found(tx.SignIn(user, s.SignIn))
 	if err != nil {
 		return attendance.NoReason, err
 	}
-	secret, _, err := found(tx.Secret(attendance.SessionSecret))
+	secret, _, err := found(tx.Secret(attendance.SignInSecret))
 	if err != nil {
 		return attendance.NoReason, err
 	}
 
 	// An epoch is a counter that rises to end all sessions of one user (Epoch) or of all users (Global). A session also
 	// ends if its user is deactivated, if it is signed out, or if the secret that signed it is replaced.
-	outdated := attendance.SignIn{Epoch: s.Epoch, Global: s.Global}.Outdated(u, tx.Meta().SessionEpoch)
+	outdated := attendance.SignIn{Epoch: s.Epoch, Global: s.Global}.Outdated(u, tx.Meta().SignInEpoch)
 	switch {
 	case !u.Active, outdated, stored.Ended, s.Secret != secret.ID:
-		return attendance.SessionEnded, nil
+		return attendance.SignInEnded, nil
 	case u.Role != s.Role:
 		return attendance.RoleChanged, nil
 	}

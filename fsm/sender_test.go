@@ -6,19 +6,19 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// viaSession returns a command of the administrator 1 from the session 7.
-func viaSession(key string, b attendance.Body) attendance.Command {
+// viaSignIn returns a command of the administrator 1 from the session 7.
+func viaSignIn(key string, b attendance.Body) attendance.Command {
 	c := command(b)
-	c.Key, c.Sender = key, attendance.Sender{Role: attendance.Admin, Session: 7}
+	c.Key, c.Sender = key, attendance.Sender{Role: attendance.Admin, SignIn: 7}
 	return c
 }
 
-func TestChangeNeedsTheSessionAndRoleOfItsSender(t *testing.T) {
+func TestChangeNeedsTheSignInAndRoleOfItsSender(t *testing.T) {
 	type changes = []attendance.Body
-	const ended, never = attendance.SessionEnded, attendance.MaxMillis
+	const ended, never = attendance.SignInEnded, attendance.MaxMillis
 	deactivate := attendance.DeactivateUser{UserID: 1}
 	restore := attendance.PutUser{UserID: 1, Role: attendance.Admin, Active: new(true)}
-	secret := attendance.RotateSecret{Name: attendance.SessionSecret, Value: make([]byte, 32), DropPrevious: true}
+	secret := attendance.RotateSecret{Name: attendance.SignInSecret, Value: make([]byte, 32), DropPrevious: true}
 	for name, tt := range map[string]struct {
 		before changes
 		want   attendance.Reason
@@ -27,29 +27,29 @@ func TestChangeNeedsTheSessionAndRoleOfItsSender(t *testing.T) {
 		"active again":    {changes{deactivate, restore}, ended},
 		"another role":    {changes{attendance.PutUser{UserID: 1, Role: attendance.Teacher}}, attendance.RoleChanged},
 		"new password":    {changes{attendance.SetPassword{UserID: 1, PasswordHash: "x"}}, ended},
-		"this session":    {changes{attendance.EndSession{UserID: 1, ID: 7, Expires: never}}, ended},
-		"own sessions":    {changes{attendance.BumpSessionEpoch{UserID: 1}}, ended},
-		"all sessions":    {changes{attendance.BumpSessionEpoch{}}, ended},
+		"this session":    {changes{attendance.EndSignIn{UserID: 1, ID: 7, Expires: never}}, ended},
+		"own sessions":    {changes{attendance.BumpSignInEpoch{UserID: 1}}, ended},
+		"all sessions":    {changes{attendance.BumpSignInEpoch{}}, ended},
 		"new secret":      {changes{secret}, ended},
 		"another name":    {changes{attendance.PutUser{UserID: 1, Name: "Ani"}}, attendance.NoReason},
-		"another session": {changes{attendance.EndSession{UserID: 1, ID: 8, Expires: never}}, attendance.NoReason},
-		"another user":    {changes{attendance.BumpSessionEpoch{UserID: 2}}, attendance.NoReason},
+		"another session": {changes{attendance.EndSignIn{UserID: 1, ID: 8, Expires: never}}, attendance.NoReason},
+		"another user":    {changes{attendance.BumpSignInEpoch{UserID: 2}}, attendance.NoReason},
 	} {
 		c := newScripts(t)
 		for _, b := range tt.before {
 			c.done(b)
 		}
 		for _, b := range (changes{restore, attendance.BeginDay{}}) {
-			if o := c.send(viaSession("", b)); o.Reason != tt.want {
+			if o := c.send(viaSignIn("", b)); o.Reason != tt.want {
 				t.Errorf("%s: %s has the outcome %+v, want the reason %q", name, b.Op(), o, tt.want)
 			}
 		}
 	}
 }
 
-func TestKeyIsIndependentOfTheSession(t *testing.T) {
+func TestKeyIsIndependentOfTheSignIn(t *testing.T) {
 	c := newScripts(t)
-	own := viaSession("password", attendance.SetPassword{UserID: 1, PasswordHash: "x"})
+	own := viaSignIn("password", attendance.SetPassword{UserID: 1, PasswordHash: "x"})
 	first := c.send(own)
 	renewed, earlier := own, own
 	renewed.Sender.Epoch++
@@ -60,7 +60,7 @@ func TestKeyIsIndependentOfTheSession(t *testing.T) {
 		}
 	}
 
-	change := viaSession("name", attendance.PutUser{UserID: 3, Name: "Ani"})
+	change := viaSignIn("name", attendance.PutUser{UserID: 3, Name: "Ani"})
 	byToken := viaToken(1, change.Body)
 	byToken.Key = change.Key
 	for _, revoked := range []attendance.Command{change, byToken} {

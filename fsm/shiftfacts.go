@@ -8,10 +8,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file applies a time correction (attendance.Shift), which moves the events that a wrong clock has dated, to the
-// facts that people entered for "today" while the clock was wrong: roll calls, lessons, leave notes and corrections
-// (manual overrides of a person's attendance). For example, on Tuesday the clock shows Monday, and a teacher enters a
-// sick note for today. The time correction moves the note to Tuesday, and Monday is as it was before.
+// This file applies a time correction (attendance.TimeCorrection), which moves the events that a wrong clock has dated,
+// to the facts that people entered for "today" while the clock was wrong: roll calls, lessons, leave notes and
+// corrections (manual overrides of a person's attendance). For example, on Tuesday the clock shows Monday, and a
+// teacher enters a sick note for today. The time correction moves the note to Tuesday, and Monday is as it was before.
 //
 // In names, "right" means by the correct clock. A save is one version of a fact as a person stored it, and a history is
 // a fact with all its saves. A session is a continuous part of the school day, such as the morning.
@@ -20,15 +20,15 @@ import (
 type misdated struct {
 	attendance.Fact // the version in the event
 	dayShift
-	event attendance.Event
-	shift attendance.Shift
-	at    attendance.Millis // the correct time of the event
+	event      attendance.Event
+	correction attendance.TimeCorrection
+	at         attendance.Millis // the correct time of the event
 }
 
 // shiftFact applies s to the event e, which stored f, and marks e as replaced. It changes nothing if the wrong or the
 // correct day is in a closed month, whose report is final.
-func (a *applier) shiftFact(s attendance.Shift, e attendance.Event, f attendance.Fact) error {
-	x := misdated{Fact: f, dayShift: a.dayShift(e, s.By), event: e, shift: s, at: min(e.At+s.By, a.Meta().Clock)}
+func (a *applier) shiftFact(s attendance.TimeCorrection, e attendance.Event, f attendance.Fact) error {
+	x := misdated{Fact: f, dayShift: a.dayShift(e, s.By), event: e, correction: s, at: min(e.At+s.By, a.Meta().Clock)}
 	isClosed, err := a.isClosed(f, x.wrong, x.right)
 	if err != nil || isClosed {
 		return err
@@ -87,7 +87,7 @@ func (a *applier) rightLook(
 	}
 
 	s := f.Running(x.at)
-	if !shown.Is(day, number) || x.shift.By.Abs() < attendance.HourMillis {
+	if !shown.Is(day, number) || x.correction.By.Abs() < attendance.HourMillis {
 		s = numberedSession(&f, x.move(day), number)
 	}
 	return f.LookAtRoll(s, x.at), s.Number != 0, nil
@@ -95,7 +95,7 @@ func (a *applier) rightLook(
 
 // numberedSession returns the session of a day with the given number, counted from 1. The result's Number is 0 if the
 // day has fewer sessions.
-func numberedSession(f *attendance.JudgeInput, day attendance.Day, number uint8) attendance.DatedSession {
+func numberedSession(f *attendance.EvalInput, day attendance.Day, number uint8) attendance.DatedSession {
 	s := attendance.DatedSession{Day: day}
 	if all := f.Sessions(day); int(number) <= len(all) {
 		s.Number, s.Hours = number, all[number-1]
@@ -104,10 +104,10 @@ func numberedSession(f *attendance.JudgeInput, day attendance.Day, number uint8)
 }
 
 // scheduleOn returns the data that determines a user's sessions on a day.
-func (a *applier) scheduleOn(user uint64, day attendance.Day) (attendance.JudgeInput, error) {
+func (a *applier) scheduleOn(user uint64, day attendance.Day) (attendance.EvalInput, error) {
 	register, err := a.Register(day.Only())
 	if err != nil {
-		return attendance.JudgeInput{}, err
+		return attendance.EvalInput{}, err
 	}
 	return register.Schedule(user)
 }

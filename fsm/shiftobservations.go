@@ -343,7 +343,7 @@ func (a *applier) shiftAtWork(x misdated, o attendance.Observation) error {
 	if err != nil || !ok {
 		return err
 	}
-	if look.Session.Is(o.Day, o.Session) && o.At < x.shift.From { // It is already corrected.
+	if look.Session.Is(o.Day, o.Session) && o.At < x.correction.From { // It is already corrected.
 		return nil
 	}
 	moved := look.Observation(o.UserID, 0, o.Saw)

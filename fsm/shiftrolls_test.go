@@ -31,7 +31,7 @@ func TestTimeCorrectionsOfPartsOfARollCallMoveOnlyTheirOwnMembers(t *testing.T) 
 		for n, day := range m.really {
 			pupil, want := firstPupil+uint64(n), []byte("???")
 			want[day], missing[day] = 'A', append(missing[day], pupil)
-			if got := w.letters(pupil); got != string(want) {
+			if got := w.codes(pupil); got != string(want) {
 				t.Errorf("the pupil of save %d has %s, want %s", n, got, want)
 			}
 		}

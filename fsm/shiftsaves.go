@@ -68,8 +68,8 @@ func (x misdated) rightTimeOf(s save) attendance.Millis {
 	if takenAt == 0 || s.Seq != x.event.Seq {
 		return x.at
 	}
-	if takenAt >= x.shift.From {
-		return min(takenAt+x.shift.By, x.at)
+	if takenAt >= x.correction.From {
+		return min(takenAt+x.correction.By, x.at)
 	}
 	// The form is from before the clock went wrong. Its time stands, unless the save moves to another day.
 	if x.wrong == x.right {

@@ -62,20 +62,20 @@ func (w week) trueTime(m misdating, n int) attendance.Millis {
 // live makes each save in a separate clock run, whose clock is also an hour slow. It then corrects the runs in the
 // given order.
 func (w week) live(m misdating, order [3]int, save func(n int, shown attendance.Day)) {
-	var shifts [3]attendance.Shift
-	for n := range shifts {
+	var corrections [3]attendance.TimeCorrection
+	for n := range corrections {
 		by := attendance.Millis(m.really[n]-m.shown[n])*aDay + anHour
 		w.setClock(w.trueTime(m, n) - by)
-		s := attendance.Shift{First: w.meta().Seq + 1, By: by, State: attendance.ShiftRunning}
+		s := attendance.TimeCorrection{First: w.meta().Seq + 1, By: by, State: attendance.TimeCorrectionRunning}
 		s.From = w.now
 		save(n, w.monday+m.shown[n])
 		s.Last, s.Until = w.meta().Seq, w.now+1
-		shifts[n] = s
+		corrections[n] = s
 	}
 
 	w.setClock(w.zone.At(w.monday+3, 6*60))
 	for _, n := range order {
-		w.done(attendance.PutShift{Shift: shifts[n]})
+		w.done(attendance.PutTimeCorrection{TimeCorrection: corrections[n]})
 	}
 	if err := w.State().Check(); err != nil {
 		w.t.Error(err)
@@ -91,7 +91,7 @@ func (w week) read(f func(*store.ReadTx) error) {
 	})
 }
 
-func (w week) facts(pupil uint64, day attendance.Day) (f attendance.JudgeInput) {
+func (w week) facts(pupil uint64, day attendance.Day) (f attendance.EvalInput) {
 	w.read(func(r *store.ReadTx) error {
 		register, err := r.Register(day.Only())
 		if err != nil {
@@ -107,11 +107,11 @@ var letterCodes = map[byte]attendance.Code{
 	'H': attendance.Present, 'T': attendance.Late, 'A': attendance.Absent, 'S': attendance.Sick,
 }
 
-// letters returns a pupil's attendance codes from Monday to Wednesday. An unconfirmed absence is "?".
-func (w week) letters(pupil uint64) (all string) {
+// codes returns a pupil's attendance codes from Monday to Wednesday. An unconfirmed absence is "?".
+func (w week) codes(pupil uint64) (all string) {
 	for day := w.monday; day < w.monday+3; day++ {
 		f := w.facts(pupil, day)
-		code, letter := attendance.Judge(f, day, w.now).Marks[0].Code, "?"
+		code, letter := attendance.Evaluate(f, day, w.now).Marks[0].Code, "?"
 		absence := f.Absence(day, 1)
 		for name, c := range letterCodes {
 			if c == code && (code != attendance.Absent || absence.IsStated || absence.IsCorrected) {
@@ -123,21 +123,21 @@ func (w week) letters(pupil uint64) (all string) {
 	return all
 }
 
-// trueLetters returns the last answer of each true day.
-func (m misdating) trueLetters(answers string) string {
-	letters := []byte("???")
+// trueCodes returns the last answer of each true day.
+func (m misdating) trueCodes(answers string) string {
+	codes := []byte("???")
 	for n, day := range m.really {
-		letters[day] = answers[n]
+		codes[day] = answers[n]
 	}
-	return string(letters)
+	return string(codes)
 }
 
 // allAnswers returns every series of three attendance codes. It omits a series that has a code from notRepeated on two
 // days, because a form that shows another day's code does not store it again.
-func (m misdating) allAnswers(letters, notRepeated string) (all []string) {
-	for i := range len(letters) * len(letters) * len(letters) {
-		n := len(letters)
-		answers := string([]byte{letters[i%n], letters[i/n%n], letters[i/n/n]})
+func (m misdating) allAnswers(codes, notRepeated string) (all []string) {
+	for i := range len(codes) * len(codes) * len(codes) {
+		n := len(codes)
+		answers := string([]byte{codes[i%n], codes[i/n%n], codes[i/n/n]})
 		repeats := func(a, b int) bool {
 			isRepeated := m.really[a] != m.really[b] && answers[a] == answers[b]
 			return isRepeated && strings.Contains(notRepeated, answers[a:a+1])
@@ -159,11 +159,11 @@ func inAllOrders(t *testing.T, test func(t *testing.T, m misdating, order [3]int
 	}
 }
 
-// wantLetters checks the pupils who have got some answers.
-func (w week) wantLetters(answers []string, want func(answers string) string) {
+// wantCodes checks the pupils who have got some answers.
+func (w week) wantCodes(answers []string, want func(answers string) string) {
 	w.t.Helper()
 	for i, a := range answers {
-		if got := w.letters(firstPupil + uint64(i)); got != want(a) {
+		if got := w.codes(firstPupil + uint64(i)); got != want(a) {
 			w.t.Errorf("the answers %s give %s, want %s", a, got, want(a))
 		}
 	}
@@ -191,9 +191,9 @@ func (w week) observe(answers []string, n int, day attendance.Day) (x attendance
 }
 
 // pupilsWith returns the pupils who get one of the given attendance codes in save n.
-func pupilsWith(letters string, answers []string, n int) (ids []uint64) {
+func pupilsWith(codes string, answers []string, n int) (ids []uint64) {
 	for i, a := range answers {
-		if strings.Contains(letters, a[n:n+1]) {
+		if strings.Contains(codes, a[n:n+1]) {
 			ids = append(ids, firstPupil+uint64(i))
 		}
 	}
@@ -236,7 +236,7 @@ func TestTimeCorrectionsOfOneRollCallGiveTheTrueCodesInAnyOrder(t *testing.T) {
 			w.done(roll)
 		})
 
-		w.wantLetters(answers, m.trueLetters)
+		w.wantCodes(answers, m.trueCodes)
 		w.wantLastSaves(m, answers, w.missingInRolls)
 	})
 }
@@ -281,7 +281,7 @@ func TestMemberOfBothListsStaysMissingOnlyOnTheDayOfTheAbsentMark(t *testing.T) 
 				w.done(roll)
 			})
 
-			got := w.letters(firstPupil)
+			got := w.codes(firstPupil)
 			for day := range attendance.Day(3) {
 				got += fmt.Sprint(" ", w.missingInRolls(w.monday+day))
 			}
@@ -324,7 +324,7 @@ func TestTimeCorrectionsOfOneLessonGiveTheTrueCodesInAnyOrder(t *testing.T) {
 		w := newWeek(t, len(answers))
 		w.live(m, order, func(n int, day attendance.Day) { w.saveLesson(answers, n, day) })
 
-		w.wantLetters(answers, m.trueLetters)
+		w.wantCodes(answers, m.trueCodes)
 		w.wantLastSaves(m, answers, func(day attendance.Day) (missing [][]uint64) {
 			for _, f := range w.lessonsOn(day) {
 				missing = append(missing, f.Content.(attendance.Lesson).Missing)
@@ -339,14 +339,14 @@ func TestLaterChangeOfAMisdatedLessonMovesWithIt(t *testing.T) {
 	w := newWeek(t, len(answers))
 	w.setClock(w.zone.At(w.monday, 7*60))
 	wrong := w.setClockWrong(0)
-	wrong.shift.By = aDay
+	wrong.correction.By = aDay
 	w.saveLesson(answers, 0, w.monday)
 	wrong.correct()
 	w.saveLesson(answers, 1, w.monday)
 	wrong.carryOut()
 
 	w.now += 2 * aDay
-	w.wantLetters(answers, func(a string) string { return "?" + a[1:] + "?" })
+	w.wantCodes(answers, func(a string) string { return "?" + a[1:] + "?" })
 	if left := w.lessonsOn(w.monday); len(left) > 0 {
 		t.Errorf("Monday has %+v", left)
 	}
@@ -357,25 +357,25 @@ func TestLessonThatWasCorrectedToAnotherWrongDayMovesAgain(t *testing.T) {
 	w := newWeek(t, len(answers))
 	w.setClock(w.zone.At(w.monday, 7*60))
 	first := w.setClockWrong(0)
-	first.shift.By = 2 * aDay
+	first.correction.By = 2 * aDay
 	w.saveLesson(answers, 0, w.monday)
 	first.correct()
 
 	second := w.setClockWrong(0)
-	second.shift.By = -aDay
+	second.correction.By = -aDay
 	first.carryOut()
 	second.correct()
 	second.carryOut()
 
 	w.now += 2 * aDay
-	w.wantLetters(answers, func(a string) string { return "?" + a + "?" })
+	w.wantCodes(answers, func(a string) string { return "?" + a + "?" })
 }
 
 func TestTimeCorrectionMarksPresentOnlyThoseWhomARollCallHasFound(t *testing.T) {
 	w := newWeek(t, 2)
 	w.setClock(w.zone.At(w.monday, 7*60))
 	wrong := w.setClockWrong(0)
-	wrong.shift.By = aDay
+	wrong.correction.By = aDay
 	roll := w.rollOf(w.monday)
 	roll.Call.IsObserved, roll.Call.Present = true, []uint64{firstPupil} // That of a lesson lists none.
 	w.done(roll)
@@ -383,7 +383,7 @@ func TestTimeCorrectionMarksPresentOnlyThoseWhomARollCallHasFound(t *testing.T) 
 	wrong.carryOut()
 
 	w.now += 2 * aDay
-	w.wantLetters([]string{"H", "?"}, func(a string) string { return "?" + a + "?" })
+	w.wantCodes([]string{"H", "?"}, func(a string) string { return "?" + a + "?" })
 }
 
 func TestTimeCorrectionSkipsALessonThatWasChangedWeeksLater(t *testing.T) {
@@ -392,10 +392,10 @@ func TestTimeCorrectionSkipsALessonThatWasChangedWeeksLater(t *testing.T) {
 	w := newWeek(t, len(answers))
 	w.setClock(w.zone.At(w.monday, 7*60))
 	wrong := w.setClockWrong(0)
-	wrong.shift.By = aDay
+	wrong.correction.By = aDay
 	w.saveLesson(answers, 0, w.monday)
 	wrong.correct()
-	for w.meta().Seq <= wrong.shift.Last+maxEventsBack {
+	for w.meta().Seq <= wrong.correction.Last+maxEventsBack {
 		w.do(slices.Repeat([]attendance.Body{arrivalOf(1)}, 250)...)
 	}
 	w.saveLesson(answers, 1, w.monday)
@@ -421,7 +421,7 @@ func TestTimeCorrectionsOfNotesAndCorrectionsGiveTheTrueCodesInAnyOrder(t *testi
 			slices.Sort(roll.Observations.Deleted)
 			w.done(roll)
 		})
-		w.wantLetters(answers, m.trueLetters)
+		w.wantCodes(answers, m.trueCodes)
 	})
 }
 
@@ -448,13 +448,13 @@ func (w week) enter(roll *attendance.PutRoll, pupil uint64, want attendance.Code
 		}
 	}
 
-	letter, isCorrected := attendance.RollLetter{UserID: pupil}, f.Corrections(day, 1).Code != 0
-	letter.Clears = isCorrected && want != attendance.Late
+	code, isCorrected := attendance.RollCode{UserID: pupil}, f.Corrections(day, 1).Code != 0
+	code.Clears = isCorrected && want != attendance.Late
 	if want == attendance.Late && !isCorrected {
-		letter.Corrected = want
+		code.Corrected = want
 	}
 	if isSick && !hasNote {
-		letter.Note = want
+		code.Note = want
 	}
-	roll.Letters = append(roll.Letters, letter)
+	roll.Codes = append(roll.Codes, code)
 }

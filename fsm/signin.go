@@ -9,12 +9,12 @@ import (
 // to list it among the user's devices, and to reject its token after a sign-out. Extending a session issues a new token
 // with the same id and a later expiry.
 
-// sessionMargin is how long a session stays stored after it expires. Nodes check tokens by their own clocks, which
+// signInMargin is how long a session stays stored after it expires. Nodes check tokens by their own clocks, which
 // may be behind.
-const sessionMargin = attendance.DayMillis
+const signInMargin = attendance.DayMillis
 
-// listSession adds a session to the user's list, or stores its extension. A session that has ended stays ended.
-func (a *applier) listSession(b attendance.ListSession) (attendance.Reason, error) {
+// listSignIn adds a session to the user's list, or stores its extension. A session that has ended stays ended.
+func (a *applier) listSignIn(b attendance.ListSignIn) (attendance.Reason, error) {
 	u, ok, err := a.user(b.UserID)
 	if err != nil {
 		return attendance.NoReason, err
@@ -27,7 +27,7 @@ func (a *applier) listSession(b attendance.ListSession) (attendance.Reason, erro
 	if err != nil || isStored && !a.isExtension(attendance.SignIn(b), stored.SignIn) {
 		return attendance.NoReason, err
 	}
-	_, err = a.saveSession(u, store.SignIn{SignIn: attendance.SignIn(b), Ended: stored.Ended})
+	_, err = a.saveSignIn(u, store.SignIn{SignIn: attendance.SignIn(b), Ended: stored.Ended})
 	return attendance.NoReason, err
 }
 
@@ -37,9 +37,9 @@ func (a *applier) isExtension(s, of attendance.SignIn) bool {
 	return a.Meta().Level >= attendance.ExtensionLevel && s.Expires > of.Expires
 }
 
-// endSession signs a session out. If the user then has too many ended sessions, it ends all of the user's sessions
+// endSignIn signs a session out. If the user then has too many ended sessions, it ends all of the user's sessions
 // instead, which needs no row for each.
-func (a *applier) endSession(b attendance.EndSession) (attendance.Outcome, error) {
+func (a *applier) endSignIn(b attendance.EndSignIn) (attendance.Outcome, error) {
 	u, ok, err := a.user(b.UserID)
 	switch {
 	case err != nil:
@@ -49,33 +49,33 @@ func (a *applier) endSession(b attendance.EndSession) (attendance.Outcome, error
 	}
 
 	// The sign-out may carry a token from before an extension. The row must stay until the newest token expires.
-	session := attendance.SignIn(b)
+	signIn := attendance.SignIn(b)
 	stored, isStored, err := found(a.SignIn(b.UserID, b.ID))
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
 	// The row of an extension may have been dropped from a full list, so assume the latest possible expiry.
 	if !isStored {
-		stored.SignIn = session
-		stored.Expires = a.Meta().Clock + attendance.MaxSessionLife
+		stored.SignIn = signIn
+		stored.Expires = a.Meta().Clock + attendance.MaxSignInLife
 	}
-	if a.isExtension(stored.SignIn, session) {
-		session = stored.SignIn
+	if a.isExtension(stored.SignIn, signIn) {
+		signIn = stored.SignIn
 	}
-	ended, err := a.saveSession(u, store.SignIn{SignIn: session, Ended: true})
+	ended, err := a.saveSignIn(u, store.SignIn{SignIn: signIn, Ended: true})
 	switch {
 	case err != nil:
 		return attendance.Outcome{}, err
-	case ended > attendance.MaxEndedSessions:
-		return a.endSessions(attendance.SessionsEnded, u.ID, "")
+	case ended > attendance.MaxEndedSignIns:
+		return a.endSignIns(attendance.SignInsEnded, u.ID, "")
 	}
-	return a.decide(attendance.SignedOut, attendance.SessionEnd{UserID: u.ID, ID: b.ID})
+	return a.decide(attendance.SignedOut, attendance.SignInEnd{UserID: u.ID, ID: b.ID})
 }
 
-// saveSession stores a session. It then deletes the user's sessions that are invalid without their row, and the oldest
-// listed sessions beyond attendance.MaxListedSessions. It returns the number of ended sessions that remain.
-func (a *applier) saveSession(u attendance.User, session store.SignIn) (ended int, err error) {
-	if err := a.PutSignIn(session); err != nil {
+// saveSignIn stores a session. It then deletes the user's sessions that are invalid without their row, and the oldest
+// listed sessions beyond attendance.MaxListedSignIns. It returns the number of ended sessions that remain.
+func (a *applier) saveSignIn(u attendance.User, signIn store.SignIn) (ended int, err error) {
+	if err := a.PutSignIn(signIn); err != nil {
 		return 0, err
 	}
 	all, err := a.SignIns(u.ID)
@@ -89,14 +89,14 @@ func (a *applier) saveSession(u attendance.User, session store.SignIn) (ended in
 		}
 		// A row is needed while its token could be accepted: the token has not expired, and no "sign out everywhere"
 		// has ended it.
-		needed := !s.Outdated(u, m.SessionEpoch) && m.Clock < s.Expires+sessionMargin
+		needed := !s.Outdated(u, m.SignInEpoch) && m.Clock < s.Expires+signInMargin
 		switch {
 		case needed && s.Ended:
 			ended++
-		case needed && listed < attendance.MaxListedSessions:
+		case needed && listed < attendance.MaxListedSignIns:
 			listed++
 		default:
-			if err := a.dropSession(u, s); err != nil {
+			if err := a.dropSignIn(u, s); err != nil {
 				return 0, err
 			}
 		}
@@ -104,14 +104,14 @@ func (a *applier) saveSession(u attendance.User, session store.SignIn) (ended in
 	return ended, nil
 }
 
-// dropSession deletes the row of a session. It adds a sign-out to the user's store.PastSignOuts, because the token
+// dropSignIn deletes the row of a session. It adds a sign-out to the user's store.PastSignOuts, because the token
 // may only seem to have expired. For example, the clock runs two months ahead, the user signs in, and the clock is set
 // back.
-func (a *applier) dropSession(u attendance.User, s store.SignIn) error {
+func (a *applier) dropSignIn(u attendance.User, s store.SignIn) error {
 	if err := a.DeleteSignIn(s); err != nil {
 		return err
 	}
-	if a.level < attendance.SignOutLevel || !s.Ended || s.Outdated(u, a.Meta().SessionEpoch) {
+	if a.level < attendance.SignOutLevel || !s.Ended || s.Outdated(u, a.Meta().SignInEpoch) {
 		return nil
 	}
 

@@ -8,14 +8,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// session returns a session of user 1 for 30 days from now.
-func (c *client) session(id int) attendance.SignIn {
+// signIn returns a session of user 1 for 30 days from now.
+func (c *client) signIn(id int) attendance.SignIn {
 	return attendance.SignIn{
-		UserID: 1, ID: attendance.SessionID(id), Issued: c.now, Expires: c.now + 30*attendance.DayMillis,
+		UserID: 1, ID: attendance.SignInID(id), Issued: c.now, Expires: c.now + 30*attendance.DayMillis,
 	}
 }
 
-func (c *client) sessions() (listed, ended []attendance.SessionID) {
+func (c *client) signIns() (listed, ended []attendance.SignInID) {
 	c.t.Helper()
 	view(c.t, c.Machine, func(r *store.ReadTx) {
 		all, err := r.SignIns(1)
@@ -36,44 +36,44 @@ func (c *client) sessions() (listed, ended []attendance.SessionID) {
 	return listed, ended
 }
 
-func TestEndedSessionIsStoredUntilItExpires(t *testing.T) {
+func TestEndedSignInIsStoredUntilItExpires(t *testing.T) {
 	c := newClient(t)
-	first := c.session(0)
-	c.refused(attendance.ListSession(first), attendance.UnknownUser)
-	c.refused(attendance.EndSession(first), attendance.UnknownUser)
+	first := c.signIn(0)
+	c.refused(attendance.ListSignIn(first), attendance.UnknownUser)
+	c.refused(attendance.EndSignIn(first), attendance.UnknownUser)
 	c.done(person(0, "ani@x", student, true))
-	c.done(attendance.EndSession(first))
-	c.done(attendance.ListSession(first)) // arrives late
+	c.done(attendance.EndSignIn(first))
+	c.done(attendance.ListSignIn(first)) // arrives late
 	c.now = first.Expires
 	for id := 1; id <= 60; id++ {
-		c.done(attendance.ListSession(c.session(id)))
+		c.done(attendance.ListSignIn(c.signIn(id)))
 	}
-	if listed, ended := c.sessions(); len(listed) != 50 || listed[0] != 60 || listed[49] != 11 || len(ended) != 1 {
+	if listed, ended := c.signIns(); len(listed) != 50 || listed[0] != 60 || listed[49] != 11 || len(ended) != 1 {
 		t.Errorf("listed %v, ended %v", listed, ended)
 	}
 	if e := c.last(); e.Type != attendance.SignedOut {
 		t.Errorf("the last event is %+v", e)
 	}
-	c.now += sessionMargin
-	c.done(attendance.ListSession(c.session(61)))
-	if _, ended := c.sessions(); len(ended) != 0 {
+	c.now += signInMargin
+	c.done(attendance.ListSignIn(c.signIn(61)))
+	if _, ended := c.signIns(); len(ended) != 0 {
 		t.Errorf("expired, and still stored: %v", ended)
 	}
 }
 
-func TestTooManySignOutsEndAllSessionsOfTheUser(t *testing.T) {
+func TestTooManySignOutsEndAllSignInsOfTheUser(t *testing.T) {
 	c := newClient(t)
 	c.done(person(0, "ani@x", student, true))
-	for id := range attendance.MaxEndedSessions {
-		c.done(attendance.EndSession(c.session(id + 2)))
+	for id := range attendance.MaxEndedSignIns {
+		c.done(attendance.EndSignIn(c.signIn(id + 2)))
 	}
-	before := c.user(1).SessionEpoch
-	c.done(attendance.EndSession(c.session(0)))
-	if after := c.user(1).SessionEpoch; before != 0 || after != 1 || c.last().Type != attendance.SessionsEnded {
+	before := c.user(1).SignInEpoch
+	c.done(attendance.EndSignIn(c.signIn(0)))
+	if after := c.user(1).SignInEpoch; before != 0 || after != 1 || c.last().Type != attendance.SignInsEnded {
 		t.Errorf("epoch %d, then %d with %+v", before, after, c.last())
 	}
-	c.done(attendance.ListSession(c.session(1)))
-	if listed, ended := c.sessions(); len(listed)+len(ended) != 0 {
+	c.done(attendance.ListSignIn(c.signIn(1)))
+	if listed, ended := c.signIns(); len(listed)+len(ended) != 0 {
 		t.Errorf("%d sessions of the old epoch remain", len(listed)+len(ended))
 	}
 }
@@ -90,7 +90,7 @@ func TestPasswordFromAnotherUserIsTemporary(t *testing.T) {
 		want bool
 	}{
 		{other, set, true},
-		{self, attendance.BumpSessionEpoch{UserID: 1}, true},
+		{self, attendance.BumpSignInEpoch{UserID: 1}, true},
 		{self, set, false},
 		{other, attendance.PutUser{UserID: 1, Name: "Ani"}, false},
 		{other, attendance.PutUser{UserID: 1, PasswordHash: "h"}, true},
@@ -105,15 +105,15 @@ func TestPasswordFromAnotherUserIsTemporary(t *testing.T) {
 	}
 }
 
-func TestEndedSessionIsStoredUntilItsExtensionExpires(t *testing.T) {
+func TestEndedSignInIsStoredUntilItsExtensionExpires(t *testing.T) {
 	for _, isEndedFirst := range []bool{false, true} {
 		c := newClient(t)
 		c.raise(attendance.ExtensionLevel)
 		c.done(person(0, "ani@x", student, true))
-		first := c.session(1)
-		c.done(attendance.ListSession(first))
+		first := c.signIn(1)
+		c.done(attendance.ListSignIn(first))
 		c.now += 20 * attendance.DayMillis
-		steps := []attendance.Body{attendance.ListSession(c.session(1)), attendance.EndSession(first)}
+		steps := []attendance.Body{attendance.ListSignIn(c.signIn(1)), attendance.EndSignIn(first)}
 		if isEndedFirst {
 			slices.Reverse(steps)
 		}
@@ -121,9 +121,9 @@ func TestEndedSessionIsStoredUntilItsExtensionExpires(t *testing.T) {
 			c.done(step)
 		}
 
-		c.now = first.Expires + 2*sessionMargin
-		c.done(attendance.ListSession(c.session(2)))
-		if listed, ended := c.sessions(); len(listed) != 1 || len(ended) != 1 {
+		c.now = first.Expires + 2*signInMargin
+		c.done(attendance.ListSignIn(c.signIn(2)))
+		if listed, ended := c.signIns(); len(listed) != 1 || len(ended) != 1 {
 			t.Errorf("ended before the extension: %t; listed %v, ended %v", isEndedFirst, listed, ended)
 		}
 	}
@@ -133,22 +133,22 @@ func TestSignOutOutlastsAnExtensionThatTheListHasDropped(t *testing.T) {
 	c := newClient(t)
 	c.raise(attendance.ExtensionLevel)
 	c.done(person(0, "ani@x", student, true))
-	first := c.session(1)
+	first := c.signIn(1)
 	c.now += 16 * attendance.DayMillis
 	extended := first
-	extended.Expires = c.now + attendance.MaxSessionLife
-	c.done(attendance.ListSession(extended))
-	for id := range attendance.MaxListedSessions {
-		c.done(attendance.ListSession(c.session(id + 2)))
+	extended.Expires = c.now + attendance.MaxSignInLife
+	c.done(attendance.ListSignIn(extended))
+	for id := range attendance.MaxListedSignIns {
+		c.done(attendance.ListSignIn(c.signIn(id + 2)))
 	}
-	if listed, _ := c.sessions(); slices.Contains(listed, first.ID) {
+	if listed, _ := c.signIns(); slices.Contains(listed, first.ID) {
 		t.Fatalf("the list has kept the oldest session: %v", listed)
 	}
-	c.done(attendance.EndSession(first))
+	c.done(attendance.EndSignIn(first))
 
 	c.now = extended.Expires - 1
-	c.done(attendance.ListSession(c.session(99)))
-	if _, ended := c.sessions(); !slices.Contains(ended, first.ID) {
+	c.done(attendance.ListSignIn(c.signIn(99)))
+	if _, ended := c.signIns(); !slices.Contains(ended, first.ID) {
 		t.Error("the sign-out is forgotten while the extended token lasts")
 	}
 }
@@ -157,13 +157,13 @@ func TestSignOutOutlastsAnExtensionThatTheListHasDropped(t *testing.T) {
 // clock back. It returns the ended session.
 func (c *client) signOutAheadOfTime() attendance.SignIn {
 	c.t.Helper()
-	ended := c.session(1)
-	c.done(attendance.ListSession(ended))
-	c.done(attendance.EndSession(ended))
+	ended := c.signIn(1)
+	c.done(attendance.ListSignIn(ended))
+	c.done(attendance.EndSignIn(ended))
 
 	const ahead = 60 * attendance.DayMillis
 	c.now += ahead
-	c.done(attendance.ListSession(c.session(2)))
+	c.done(attendance.ListSignIn(c.signIn(2)))
 	c.now -= ahead
 	c.done(attendance.SetClock{Clock: c.now})
 	return ended
@@ -173,16 +173,16 @@ func (c *client) isSignedOut(s attendance.SignIn) bool {
 	return query(c, func(r *store.ReadTx) (bool, error) { return r.IsSignedOut(s) })
 }
 
-func TestSettingTheClockBackRevivesNoSession(t *testing.T) {
+func TestSettingTheClockBackRevivesNoSignIn(t *testing.T) {
 	c := newClient(t)
 	c.done(person(0, "ani@x", student, true))
 	ended := c.signOutAheadOfTime()
 
-	fresh := c.session(3)
-	if c.isSignedOut(fresh) || c.isSignedOut(c.session(2)) {
+	fresh := c.signIn(3)
+	if c.isSignedOut(fresh) || c.isSignedOut(c.signIn(2)) {
 		t.Error("a session without a sign-out has ended")
 	}
-	c.done(attendance.ListSession(fresh))
+	c.done(attendance.ListSignIn(fresh))
 	if !c.isSignedOut(ended) {
 		t.Error("the ended session is valid again")
 	}

@@ -20,7 +20,7 @@ func TestStoredLogLetsAnEditedSpecialDayOverrideLaterOnes(t *testing.T) {
 		c.done(attendance.PutFact{ID: id, Seq: seq, Content: named("Ramadhan")})
 		c.done(attendance.PutFact{ID: id, Seq: c.meta().Seq, Content: named("Puasa")})
 
-		site := query(c, func(r *store.ReadTx) (attendance.JudgeInput, error) { return r.SiteFacts(today.Only()) })
+		site := query(c, func(r *store.ReadTx) (attendance.EvalInput, error) { return r.SiteFacts(today.Only()) })
 		source, _ := site.SpecialDayOn(today)
 		day, _ := source.Content.(attendance.SpecialDay)
 		return day.Name

@@ -31,7 +31,7 @@ func TestStoredLogRepeatsTheDuplicateOfAWithdrawnRecord(t *testing.T) {
 		c := newGateAt(t, level)
 		wrong := c.setClockWrong(-anHour / 2)
 		c.propose("n1", "other", arrivalOf(2), c.now)
-		wrong.shift.Last, wrong.shift.Until = c.meta().Seq, c.now+1
+		wrong.correction.Last, wrong.correction.Until = c.meta().Seq, c.now+1
 		c.propose("n1", "k", arrivalOf(2), c.now)
 		c.now += anHour
 		wrong.carryOut()
@@ -45,7 +45,7 @@ func TestStoredLogSkipsARecordThatWasDecidedAgain(t *testing.T) {
 		c := newGateAt(t, level)
 		wrong := c.setClockWrong(-aMinute)
 		first := c.propose("n1", "k", arrivalOf(2), c.now+1_000)
-		wrong.shift.Last, wrong.shift.Until = first.Seq, c.now+1
+		wrong.correction.Last, wrong.correction.Until = first.Seq, c.now+1
 		c.now -= 1_000
 		wrong.carryOut()
 

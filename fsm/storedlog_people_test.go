@@ -17,13 +17,13 @@ func TestStoredLogMakesNoPasswordTemporary(t *testing.T) {
 	})
 }
 
-func TestStoredLogExtendsNoSession(t *testing.T) {
+func TestStoredLogExtendsNoSignIn(t *testing.T) {
 	wantRuleChange(t, attendance.ExtensionLevel, "false", "true", func(level uint32) any {
 		c := newGateAt(t, level)
-		first := c.session(1)
-		c.done(attendance.ListSession(first))
+		first := c.signIn(1)
+		c.done(attendance.ListSignIn(first))
 		c.now += aDay
-		c.done(attendance.ListSession(c.session(1)))
+		c.done(attendance.ListSignIn(c.signIn(1)))
 		stored := query(c, func(r *store.ReadTx) (store.SignIn, error) { return r.SignIn(1, first.ID) })
 		return stored.Expires > first.Expires
 	})
@@ -36,14 +36,14 @@ func TestStoredLogForgetsAnExpiredSignOut(t *testing.T) {
 	})
 }
 
-func TestStoredLogReservesNoSessionID(t *testing.T) {
+func TestStoredLogReservesNoSignInID(t *testing.T) {
 	wantRuleChange(t, attendance.SignOutLevel, "false", "true", func(level uint32) any {
 		c := newGateAt(t, level)
-		ended := c.session(1)
+		ended := c.signIn(1)
 		ended.ID = store.PastSignOuts
-		c.done(attendance.EndSession(ended))
+		c.done(attendance.EndSignIn(ended))
 		c.now += 60 * aDay
-		c.done(attendance.ListSession(c.session(2)))
+		c.done(attendance.ListSignIn(c.signIn(2)))
 		return c.isSignedOut(ended)
 	})
 }

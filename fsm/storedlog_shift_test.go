@@ -36,7 +36,7 @@ func newWeekAt(t *testing.T, pupils int, level uint32) week {
 func (w week) misdateTuesday(save func()) *wrongClock {
 	w.setClock(w.zone.At(w.monday, 7*60))
 	wrong := w.setClockWrong(0)
-	wrong.shift.By = aDay
+	wrong.correction.By = aDay
 	save()
 	wrong.correct()
 	return wrong
@@ -63,7 +63,7 @@ func TestStoredLogProposesNoCorrectionForACardWithTheOldTime(t *testing.T) {
 		step := c.beginStretch(anHour, false)
 		c.level = level
 		c.sendCardOf("by the old clock", step.After)
-		return len(c.shifts())
+		return len(c.timeCorrections())
 	})
 }
 
@@ -78,9 +78,9 @@ func TestStoredLogLetsAReceiptAfterAStepConfirmACardWithTheOldTime(t *testing.T)
 		step := c.beginStretch(anHour, false)
 		c.sendCardOf("by the old clock", step.After)
 
-		offer := c.shifts()[0]
-		offer.By, offer.State = -anHour, attendance.ShiftRunning
-		c.done(attendance.PutShift{Shift: offer})
+		offer := c.timeCorrections()[0]
+		offer.By, offer.State = -anHour, attendance.TimeCorrectionRunning
+		c.done(attendance.PutTimeCorrection{TimeCorrection: offer})
 		return int64((c.arrivals(2)[0] - step.After) / aMinute)
 	})
 }
@@ -95,10 +95,12 @@ func TestStoredLogLeavesADuplicateThatAnotherCorrectionHasDecidedAgain(t *testin
 		first.correct()
 
 		c.now += aMinute
-		second := &wrongClock{c, attendance.Shift{First: c.meta().Seq + 1, State: attendance.ShiftRunning}}
-		second.shift.From = c.now
+		second := &wrongClock{
+			c, attendance.TimeCorrection{First: c.meta().Seq + 1, State: attendance.TimeCorrectionRunning},
+		}
+		second.correction.From = c.now
 		duplicate := c.do(arrivalOf(2))[0]
-		first.shift.By, second.shift.By = -anHour, 2*anHour
+		first.correction.By, second.correction.By = -anHour, 2*anHour
 		second.correct()
 
 		first.carryOut()
@@ -112,7 +114,7 @@ func TestStoredLogLeavesANoteOnTheWrongDay(t *testing.T) {
 		w := newWeekAt(t, 1, level)
 		w.misdateTuesday(func() { w.done(sickOn(firstPupil, w.monday, attendance.Approved)) }).carryOut()
 		w.now += 2 * aDay
-		return w.letters(firstPupil)
+		return w.codes(firstPupil)
 	})
 }
 
@@ -131,7 +133,7 @@ func TestStoredLogDerivesTheAbsentMarkOfALessonWithoutItsHours(t *testing.T) {
 
 // The first save marks the pupil absent. The two later forms show her as present, and store nothing about her.
 func TestStoredLogLetsAnUnchangedRowReplaceAnAbsentMark(t *testing.T) {
-	letters := func(level uint32) any {
+	codes := func(level uint32) any {
 		w := newWeekAt(t, 1, level)
 		w.live(misdating{really: [3]attendance.Day{1, 1, 1}}, allOrders[0], func(n int, day attendance.Day) {
 			roll := w.rollOf(day)
@@ -143,10 +145,10 @@ func TestStoredLogLetsAnUnchangedRowReplaceAnAbsentMark(t *testing.T) {
 			}
 			w.done(roll)
 		})
-		return w.letters(firstPupil)
+		return w.codes(firstPupil)
 	}
-	wantRuleChange(t, attendance.UnchangedRowLevel, "?T?", "?A?", letters)
-	wantRuleChange(t, attendance.MentionLevel, "?A?", "?A?", letters)
+	wantRuleChange(t, attendance.UnchangedRowLevel, "?T?", "?A?", codes)
+	wantRuleChange(t, attendance.MentionLevel, "?A?", "?A?", codes)
 }
 
 // Tuesday's first save has the right date, and marks the pupil present. Its second form shows Monday's absent mark. The
@@ -177,7 +179,7 @@ func TestStoredLogLetsALaterSaveOverrideAllOfAMovedRollCall(t *testing.T) {
 		wrong.carryOut()
 
 		w.now += 2 * aDay
-		return fmt.Sprint(w.letters(firstPupil), " ", w.letters(firstPupil+1), " ", w.missingInRolls(w.monday+1))
+		return fmt.Sprint(w.codes(firstPupil), " ", w.codes(firstPupil+1), " ", w.missingInRolls(w.monday+1))
 	})
 }
 
@@ -191,7 +193,7 @@ func TestStoredLogHasSavesThatMoveAsTheirListsSay(t *testing.T) {
 		w.savePart(other, w.monday)
 
 		wrong := w.setClockWrong(0)
-		wrong.shift.By = aDay
+		wrong.correction.By = aDay
 		roll := w.rollOf(w.monday)
 		roll.Call.IsObserved, roll.Observations = true, w.observe([]string{"A"}, 0, w.monday)
 		roll.Call.Missing, roll.Call.Present = []uint64{firstPupil, other}, []uint64{other}
@@ -201,6 +203,6 @@ func TestStoredLogHasSavesThatMoveAsTheirListsSay(t *testing.T) {
 		wrong.carryOut()
 
 		w.now += 2 * aDay
-		return fmt.Sprint(w.letters(firstPupil), " ", w.letters(other), " ", w.missingInRolls(w.monday+1))
+		return fmt.Sprint(w.codes(firstPupil), " ", w.codes(other), " ", w.missingInRolls(w.monday+1))
 	})
 }

@@ -11,13 +11,13 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// This file runs time corrections. A time correction (attendance.Shift) moves the events that a wrong clock has dated.
-// For example, a server starts at 06:40 with a clock that shows 13:40. A check-in at 06:42 is dated 13:42, and a
-// correction by minus seven hours moves it to 06:42.
+// This file runs time corrections. A time correction (attendance.TimeCorrection) moves the events that a wrong clock
+// has dated. For example, a server starts at 06:40 with a clock that shows 13:40. A check-in at 06:42 is dated 13:42,
+// and a correction by minus seven hours moves it to 06:42.
 //
 // Stored events never change. The old record is withdrawn by a new event, and the check-in is decided again at the
 // correct time. A time correction is first offered to a person, who accepts or declines it. An accepted correction runs
-// in steps, one per PutShift command.
+// in steps, one per PutTimeCorrection command.
 //
 // An attendance.Tap describes a check-in in an event, and a record is an accepted check-in. The duplicate rule rejects
 // a check-in if the person has a record of the same direction at about the same time. A review is a check-in that waits
@@ -29,9 +29,9 @@ const shiftPerStep = 250
 // shiftedNote is the note with which a time correction closes a review.
 const shiftedNote = "its time was from a wrong clock"
 
-// putShift stores a time correction, and performs the next step of the first running one.
-func (a *applier) putShift(b attendance.PutShift) (attendance.Reason, error) {
-	all, err := a.Shifts()
+// putTimeCorrection stores a time correction, and performs the next step of the first running one.
+func (a *applier) putTimeCorrection(b attendance.PutTimeCorrection) (attendance.Reason, error) {
+	all, err := a.TimeCorrections()
 	if err != nil {
 		return attendance.NoReason, err
 	}
@@ -41,14 +41,14 @@ func (a *applier) putShift(b attendance.PutShift) (attendance.Reason, error) {
 
 	// Update the list of corrections: b replaces the proposals that it answers.
 	all = slices.DeleteFunc(all, b.Answers)
-	if b.State == attendance.ShiftOffered || b.State == attendance.ShiftRunning {
-		all = append(all, b.Shift)
+	if b.State == attendance.TimeCorrectionOffered || b.State == attendance.TimeCorrectionRunning {
+		all = append(all, b.TimeCorrection)
 	}
 	// Only a person's answer says that the clock was correct. An operator's answer from the command line is sent as the
 	// system, too, but unlike the leader's own commands it has an idempotency key.
 	isAnswer := a.Principal.Kind != attendance.SystemPrincipal || a.Key != ""
-	if b.State == attendance.ShiftDeclined && isAnswer {
-		if all, err = a.afterDecline(all, b.Shift); err != nil {
+	if b.State == attendance.TimeCorrectionDeclined && isAnswer {
+		if all, err = a.afterDecline(all, b.TimeCorrection); err != nil {
 			return attendance.NoReason, err
 		}
 	}
@@ -56,27 +56,27 @@ func (a *applier) putShift(b attendance.PutShift) (attendance.Reason, error) {
 	if !ok {
 		return attendance.TooMany, nil
 	}
-	if err := a.noteShift(b.Shift); err != nil {
+	if err := a.noteTimeCorrection(b.TimeCorrection); err != nil {
 		return attendance.NoReason, err
 	}
 
 	// Do one step. A correction is finished when First has passed Last.
-	if i := indexOf(all, attendance.ShiftRunning); i >= 0 {
-		if err := a.withoutKey().stepShift(&all[i]); err != nil {
+	if i := indexOf(all, attendance.TimeCorrectionRunning); i >= 0 {
+		if err := a.withoutKey().stepTimeCorrection(&all[i]); err != nil {
 			return attendance.NoReason, err
 		}
 		if all[i].First > all[i].Last {
 			all = slices.Delete(all, i, i+1)
 		}
 	}
-	return attendance.NoReason, a.PutShifts(all)
+	return attendance.NoReason, a.PutTimeCorrections(all)
 }
 
-// withinLimit drops the oldest proposed corrections until at most attendance.MaxShifts time corrections remain. ok is
-// false if too many are running.
-func withinLimit(all []attendance.Shift) (_ []attendance.Shift, ok bool) {
-	for len(all) > attendance.MaxShifts {
-		oldest := indexOf(all, attendance.ShiftOffered)
+// withinLimit drops the oldest proposed corrections until at most attendance.MaxTimeCorrections time corrections
+// remain. ok is false if too many are running.
+func withinLimit(all []attendance.TimeCorrection) (_ []attendance.TimeCorrection, ok bool) {
+	for len(all) > attendance.MaxTimeCorrections {
+		oldest := indexOf(all, attendance.TimeCorrectionOffered)
 		if oldest < 0 {
 			return all, false
 		}
@@ -85,18 +85,18 @@ func withinLimit(all []attendance.Shift) (_ []attendance.Shift, ok bool) {
 	return all, true
 }
 
-func indexOf(all []attendance.Shift, state attendance.ShiftState) int {
-	return slices.IndexFunc(all, func(s attendance.Shift) bool { return s.State == state })
+func indexOf(all []attendance.TimeCorrection, state attendance.TimeCorrectionState) int {
+	return slices.IndexFunc(all, func(s attendance.TimeCorrection) bool { return s.State == state })
 }
 
-var shiftActions = map[attendance.ShiftState]string{
-	attendance.ShiftOffered:  "clock.shift_offered",
-	attendance.ShiftRunning:  "clock.shift_started",
-	attendance.ShiftDeclined: "clock.shift_declined",
+var shiftActions = map[attendance.TimeCorrectionState]string{
+	attendance.TimeCorrectionOffered:  "clock.shift_offered",
+	attendance.TimeCorrectionRunning:  "clock.shift_started",
+	attendance.TimeCorrectionDeclined: "clock.shift_declined",
 }
 
-// noteShift adds a time correction to the audit trail, unless it is the zero value.
-func (a *applier) noteShift(s attendance.Shift) error {
+// noteTimeCorrection adds a time correction to the audit trail, unless it is the zero value.
+func (a *applier) noteTimeCorrection(s attendance.TimeCorrection) error {
 	if s.State == 0 {
 		return nil
 	}
@@ -109,8 +109,8 @@ func (a *applier) noteShift(s attendance.Shift) error {
 	return err
 }
 
-// stepShift applies a time correction to its next events, and advances s.First past them.
-func (a *applier) stepShift(s *attendance.Shift) error {
+// stepTimeCorrection applies a time correction to its next events, and advances s.First past them.
+func (a *applier) stepTimeCorrection(s *attendance.TimeCorrection) error {
 	step := *s
 	step.Last = min(s.Last, s.First+shiftPerStep-1)
 	for e, err := range a.Shifted(step) {
@@ -135,12 +135,12 @@ func (a *applier) stepShift(s *attendance.Shift) error {
 	if s.First <= s.Last {
 		return nil
 	}
-	return a.endShift(*s)
+	return a.endTimeCorrection(*s)
 }
 
-// endShift deletes what the wrong clock has stored about future days, and adds the end of the time correction to the
-// audit trail.
-func (a *applier) endShift(s attendance.Shift) error {
+// endTimeCorrection deletes what the wrong clock has stored about future days, and adds the end of the time correction
+// to the audit trail.
+func (a *applier) endTimeCorrection(s attendance.TimeCorrection) error {
 	// ahead contains the days after today that the wrong clock showed. Its end is exclusive.
 	ahead := attendance.DayRange{Since: max(a.today()+1, a.DayAt(s.From)), Until: a.DayAt(s.Until) + 1}
 	if !ahead.IsEmpty() {
@@ -156,7 +156,7 @@ func (a *applier) endShift(s attendance.Shift) error {
 
 // shiftCheckIn decides a check-in again, at its correct time. It leaves the check-in unchanged if records from around
 // that time may have been deleted, because the duplicate rule needs them.
-func (a *applier) shiftCheckIn(s attendance.Shift, e attendance.Event, tap attendance.Tap) error {
+func (a *applier) shiftCheckIn(s attendance.TimeCorrection, e attendance.Event, tap attendance.Tap) error {
 	moved := a.atRightTime(tap, s.By)
 	if !a.Params().NeighboursKept(moved.At, a.Meta().Floor) {
 		return nil
@@ -180,7 +180,7 @@ func (a *applier) shiftCheckIn(s attendance.Shift, e attendance.Event, tap atten
 
 // shiftAsCopy handles the withdrawn record e, whose place a copy with a correct time has taken in the event by. The
 // record's corrected check-in is now a further copy, which counts if it is earlier.
-func (a *applier) shiftAsCopy(s attendance.Shift, e attendance.Event, moved attendance.Tap, by uint64) error {
+func (a *applier) shiftAsCopy(s attendance.TimeCorrection, e attendance.Event, moved attendance.Tap, by uint64) error {
 	replacement, err := a.Event(by)
 	if err != nil {
 		return err
@@ -229,7 +229,7 @@ func (a *applier) atRightTime(tap attendance.Tap, by attendance.Millis) attendan
 // withdraw withdraws the record id, unless it is already withdrawn. It decides those of the record's duplicates again
 // that s does not cover, because their times are correct. For example, a real check-in at 13:42 must not stay a
 // duplicate of a check-in that a wrong clock dated 13:40.
-func (a *applier) withdraw(s attendance.Shift, id uint64) error {
+func (a *applier) withdraw(s attendance.TimeCorrection, id uint64) error {
 	e, err := a.Event(id)
 	if err != nil || a.IsWithdrawn(id) {
 		return err
@@ -292,7 +292,7 @@ func withoutPersonalData(tap attendance.Tap) attendance.Tap {
 }
 
 // decideAgain calls [applier.decideAsSender], and marks e as replaced by the new decision.
-func (a *applier) decideAgain(s attendance.Shift, e attendance.Event, old attendance.Tap) error {
+func (a *applier) decideAgain(s attendance.TimeCorrection, e attendance.Event, old attendance.Tap) error {
 	out, err := a.decideAsSender(s, e, old)
 	if err != nil {
 		return err
@@ -303,7 +303,7 @@ func (a *applier) decideAgain(s attendance.Shift, e attendance.Event, old attend
 // decideAsSender decides the check-in of the event e once more, at the time in old and on behalf of its original
 // sender.
 func (a *applier) decideAsSender(
-	s attendance.Shift, e attendance.Event, old attendance.Tap,
+	s attendance.TimeCorrection, e attendance.Event, old attendance.Tap,
 ) (attendance.Outcome, error) {
 	tap, err := a.undecided(old)
 	if err != nil {
@@ -364,7 +364,7 @@ func (a *applier) reviewAgain(tap attendance.Tap) (attendance.Outcome, error) {
 // withdrawNeighbours withdraws the records near a check-in that the time correction has yet to move. For example, with
 // a correction of 20 minutes, a check-in from 06:00 must not become a duplicate of the record from 06:20, which will
 // move to 06:40.
-func (a *applier) withdrawNeighbours(s attendance.Shift, tap attendance.Tap) error {
+func (a *applier) withdrawNeighbours(s attendance.TimeCorrection, tap attendance.Tap) error {
 	prev, next := a.Neighbours(tap.UserID, tap.Kind, tap.At, a.Params().Window)
 	for _, n := range []*attendance.Accepted{prev, next} {
 		if n == nil || !a.Params().NeighboursKept(n.At+s.By, a.Meta().Floor) {

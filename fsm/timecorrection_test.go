@@ -19,13 +19,13 @@ const (
 // wrongClock is an interval during which a client's clock is wrong, with the time correction that fixes it.
 type wrongClock struct {
 	*client
-	shift attendance.Shift
+	correction attendance.TimeCorrection
 }
 
 // setClockWrong lets an hour pass, and sets the clock ahead by d.
 func (c *client) setClockWrong(d attendance.Millis) *wrongClock {
 	c.now += anHour + d
-	s := attendance.Shift{First: c.meta().Seq + 1, By: -d, State: attendance.ShiftRunning}
+	s := attendance.TimeCorrection{First: c.meta().Seq + 1, By: -d, State: attendance.TimeCorrectionRunning}
 	s.From = c.now
 	return &wrongClock{c, s}
 }
@@ -33,9 +33,9 @@ func (c *client) setClockWrong(d attendance.Millis) *wrongClock {
 // correct corrects the clock, and leaves the times that it has given.
 func (w *wrongClock) correct() {
 	w.t.Helper()
-	w.shift.Last, w.shift.Until = w.meta().Seq, w.now+1
-	w.now += w.shift.By
-	if w.shift.By < 0 {
+	w.correction.Last, w.correction.Until = w.meta().Seq, w.now+1
+	w.now += w.correction.By
+	if w.correction.By < 0 {
 		w.done(attendance.SetClock{Clock: w.now})
 	}
 }
@@ -43,9 +43,9 @@ func (w *wrongClock) correct() {
 // carryOut proposes the steps of the time correction as a leader does, and checks the state.
 func (w *wrongClock) carryOut() (steps int) {
 	w.t.Helper()
-	w.done(attendance.PutShift{Shift: w.shift})
-	for steps = 1; indexOf(w.shifts(), attendance.ShiftRunning) >= 0; steps++ {
-		w.done(attendance.PutShift{})
+	w.done(attendance.PutTimeCorrection{TimeCorrection: w.correction})
+	for steps = 1; indexOf(w.timeCorrections(), attendance.TimeCorrectionRunning) >= 0; steps++ {
+		w.done(attendance.PutTimeCorrection{})
 	}
 
 	before := fingerprintOf(w.t, w.Machine)
@@ -56,11 +56,11 @@ func (w *wrongClock) carryOut() (steps int) {
 	return steps
 }
 
-func (c *client) shifts() (all []attendance.Shift) {
+func (c *client) timeCorrections() (all []attendance.TimeCorrection) {
 	c.t.Helper()
 	view(c.t, c.Machine, func(r *store.ReadTx) {
 		var err error
-		if all, err = r.Shifts(); err != nil {
+		if all, err = r.TimeCorrections(); err != nil {
 			c.t.Fatal(err)
 		}
 	})
@@ -213,32 +213,32 @@ func TestProposedCorrectionChangesNothingUntilItIsDecided(t *testing.T) {
 	w := c.setClockWrong(anHour)
 	wrong := c.do(arrivalOf(2))[0]
 	w.correct()
-	put := func(state attendance.ShiftState, later attendance.Millis) {
-		s := w.shift
+	put := func(state attendance.TimeCorrectionState, later attendance.Millis) {
+		s := w.correction
 		s.State, s.From = state, s.From-later
-		c.done(attendance.PutShift{Shift: s})
+		c.done(attendance.PutTimeCorrection{TimeCorrection: s})
 	}
 
-	put(attendance.ShiftOffered, 0)
-	put(attendance.ShiftOffered, 0)
-	c.done(attendance.PutShift{})
-	if n := len(c.shifts()); n != 1 {
+	put(attendance.TimeCorrectionOffered, 0)
+	put(attendance.TimeCorrectionOffered, 0)
+	c.done(attendance.PutTimeCorrection{})
+	if n := len(c.timeCorrections()); n != 1 {
 		t.Errorf("%d offers", n)
 	}
-	put(attendance.ShiftDeclined, 0)
+	put(attendance.TimeCorrectionDeclined, 0)
 	c.wantArrivals(2, wrong.At)
-	if all := c.shifts(); len(all) != 0 {
+	if all := c.timeCorrections(); len(all) != 0 {
 		t.Errorf("after the answer: %+v", all)
 	}
 
-	for i := range attendance.Millis(attendance.MaxShifts + 1) {
-		put(attendance.ShiftOffered, i)
+	for i := range attendance.Millis(attendance.MaxTimeCorrections + 1) {
+		put(attendance.TimeCorrectionOffered, i)
 	}
-	if all := c.shifts(); len(all) != attendance.MaxShifts || all[0].From != w.shift.From-1 {
+	if all := c.timeCorrections(); len(all) != attendance.MaxTimeCorrections || all[0].From != w.correction.From-1 {
 		t.Errorf("too many offers: %+v", all)
 	}
-	w.shift.Last = c.meta().Seq + 9
-	c.refused(attendance.PutShift{Shift: w.shift}, attendance.UnknownSeq)
+	w.correction.Last = c.meta().Seq + 9
+	c.refused(attendance.PutTimeCorrection{TimeCorrection: w.correction}, attendance.UnknownSeq)
 }
 
 func TestClockThatWasAheadHastensNoExpiryOfCoordinates(t *testing.T) {

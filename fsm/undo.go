@@ -48,8 +48,8 @@ func (a *applier) checkReverts(all []store.Revert) attendance.Reason {
 			return attendance.OwnCase
 		}
 		isAboutAdmin := x.Before.User.Role == attendance.Admin || x.After.User.Role == attendance.Admin
-		if a.APIToken != 0 && isAboutAdmin && !x.Stays { // See needsSession.
-			return attendance.NeedsSession
+		if a.APIToken != 0 && isAboutAdmin && !x.Stays { // See needsSignIn.
+			return attendance.NeedsSignIn
 		}
 	}
 	return attendance.NoReason
@@ -160,7 +160,7 @@ func (a *applier) revertCheckIn(e attendance.Event) error {
 		if later.Evidence().By == e.Principal && !tap.ByBadge() && tap.Reason != attendance.Reversal {
 			err = a.MarkUndone(later.Seq)
 		} else {
-			err = a.decideAgain(attendance.Shift{}, later, tap)
+			err = a.decideAgain(attendance.TimeCorrection{}, later, tap)
 		}
 		if err != nil {
 			return err
@@ -174,9 +174,9 @@ func (a *applier) revertAccount(act store.Act, x store.Revert) error {
 	u, old := x.Before.User, x.After.User
 	u.UpdatedAt = a.Meta().Clock
 	typ := attendance.UserUpdated
-	if endsSessions(old, u, "") {
+	if endsSignIns(old, u, "") {
 		typ = attendance.UserDeactivated
-		u.SessionEpoch++
+		u.SignInEpoch++
 	}
 	if err := errors.Join(a.saveUser(u, old), a.RestoreDays(x)); err != nil {
 		return err

@@ -58,11 +58,11 @@ func TestUndoOfADepartureRestoresEveryDay(t *testing.T) {
 			}
 			c.skipTo(c.today() + later)
 
-			epoch := c.user(2).SessionEpoch
+			epoch := c.user(2).SignInEpoch
 			c.wantUndo(seq, "")
 			c.wantSchool(before)
 			c.want(c.today(), firstLists)
-			if c.user(2).SessionEpoch != epoch {
+			if c.user(2).SignInEpoch != epoch {
 				t.Error("the undo has revived an ended session")
 			}
 		}
@@ -213,7 +213,7 @@ func TestUndoKeepsTheLastAdministrator(t *testing.T) {
 	c := newScripts(t)
 	c.done(person(0, "d@x.id", teacher, true))
 	seq := c.inAct(anImport, attendance.PutUser{UserID: 3, Role: admin}, attendance.PutUser{UserID: 4, Role: admin})
-	if got := c.send(viaToken(1, attendance.Undo{Seq: seq})).Reason; got != attendance.NeedsSession {
+	if got := c.send(viaToken(1, attendance.Undo{Seq: seq})).Reason; got != attendance.NeedsSignIn {
 		t.Errorf("a token that changes an administrator gets the reason %q", got)
 	}
 	c.do(attendance.PutUser{UserID: 1, Role: teacher}, attendance.PutUser{UserID: 2, Role: teacher})

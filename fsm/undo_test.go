@@ -85,7 +85,7 @@ func (c *client) school() string {
 			if err != nil {
 				return "", err
 			}
-			p.User.UpdatedAt, p.User.SessionEpoch = 0, 0
+			p.User.UpdatedAt, p.User.SignInEpoch = 0, 0
 			fmt.Fprintf(&out, "%+v\n", p)
 		}
 		groups, err := r.GroupsDuring(attendance.Always())
@@ -147,11 +147,11 @@ func TestUndoRevertsAllSavesOfARollCall(t *testing.T) {
 		before := c.school()
 
 		roll := c.observedRoll(day, 3, attendance.Absent)
-		roll.Withdrawn, roll.Letters = []uint64{1}, []attendance.RollLetter{present(2)}
+		roll.Withdrawn, roll.Codes = []uint64{1}, []attendance.RollCode{present(2)}
 		firstEvent, first := c.meta().Seq+1, c.entered(roll)
 		roll = c.observedRoll(day, 3, attendance.Late)
 		roll.Observations.Deleted = []uint64{1}
-		roll.Letters = []attendance.RollLetter{{UserID: 3, Note: attendance.Sick}}
+		roll.Codes = []attendance.RollCode{{UserID: 3, Note: attendance.Sick}}
 		last := c.entered(roll)
 
 		c.level = attendance.Level

@@ -26,7 +26,7 @@ func (a *applier) rotateSecret(b attendance.RotateSecret) (attendance.Outcome, e
 		s.Previous = nil
 	}
 	err = a.PutSecret(s)
-	if err == nil && b.DropPrevious && b.Name == attendance.SessionSecret {
+	if err == nil && b.DropPrevious && b.Name == attendance.SignInSecret {
 		err = a.revokeAPITokens(0)
 	}
 	if err != nil {
@@ -111,17 +111,17 @@ func (a *applier) noteNewRules(level uint32) error {
 	return a.PutItem(attendance.Item{Name: attendance.NewRulesItem, Value: []byte("true"), Version: m.Seq})
 }
 
-// exportMark stores the watermark of an export target, such as an SQL database. The watermark is the sequence number of
-// the last event that the target has received. Events are not deleted before every target has them.
-func (a *applier) exportMark(b attendance.ExportMark) (attendance.Reason, error) {
-	marks := a.Watermarks()
-	_, known := marks[b.Target]
+// putWatermark stores the watermark of an export target, such as an SQL database. The watermark is the sequence number
+// of the last event that the target has received. Events are not deleted before every target has them.
+func (a *applier) putWatermark(b attendance.PutWatermark) (attendance.Reason, error) {
+	watermarks := a.Watermarks()
+	_, known := watermarks[b.Target]
 	switch {
 	case b.Retired:
 		return attendance.NoReason, a.DeleteWatermark(b.Target)
 	case b.Seq > a.Meta().Seq:
 		return attendance.UnknownSeq, nil
-	case !known && len(marks) >= attendance.MaxTargets:
+	case !known && len(watermarks) >= attendance.MaxTargets:
 		return attendance.TooMany, nil
 	}
 	// A mark may fall: a target that was restored from a backup needs its events again.

@@ -94,7 +94,7 @@ type Config struct {
 	// Incomplete returns why check-ins may be missing from this node's data; see incomplete.Monitor.Reasons.
 	Incomplete func() incomplete.Reasons
 	// Shifted returns the days that may change once the times from a wrong clock are corrected; see
-	// incomplete.ShiftMonitor. Optional.
+	// incomplete.TimeCorrectionMonitor. Optional.
 	Shifted func() incomplete.Shifted
 	// BackupKey encrypts backups.
 	BackupKey []byte

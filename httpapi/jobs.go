@@ -19,7 +19,7 @@ import (
 // This file checks the owner's permissions again when the job runs, and passes the job to the package that implements
 // it.
 
-var errRightsEnded = fmt.Errorf(
+var errPermissionsEnded = fmt.Errorf(
 	"%w: stopped early: the owner has lost the permissions for this job", jobs.ErrPermanent)
 
 // RunJob implements jobs.Runner, with the owner's current permissions. It reports the progress to the stream.
@@ -50,8 +50,8 @@ func (a *API) runJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, 
 	}
 
 	result, err := a.dispatch(ctx, owner, id, t, running.At)
-	if errors.Is(err, access.ErrNoRights) {
-		return result, errRightsEnded
+	if errors.Is(err, access.ErrNoPermission) {
+		return result, errPermissionsEnded
 	}
 	return result, err
 }

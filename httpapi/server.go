@@ -141,8 +141,8 @@ func (a *API) handle(routes router, r *auth.Request) error {
 		return auth.ErrOwnServer
 	}
 	// Note when the login session or the device was last active.
-	if r.HasSession() {
-		a.activity.Note(r.Session(), attendance.MillisOf(r.Began))
+	if r.HasSignIn() {
+		a.activity.Note(r.SignIn(), attendance.MillisOf(r.Began))
 	}
 	if r.Caller != nil && r.Device != nil {
 		a.devices.Note(r.Device.ID, attendance.MillisOf(r.Began))

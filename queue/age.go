@@ -15,10 +15,10 @@ import (
 // boot clock, which measures the time since the machine started. For example, a check-in is queued, and 25 minutes
 // later the wall clock is corrected and the entry is proposed. The boot clock still reports an age of 25 minutes.
 
-// behindMark is appended to the boot id of a receipt if the wall clock was behind the time in the replicated state, or
-// may have been behind another node's clock. After a reboot, the time of such a check-in needs a review. An older
+// behindSuffix is appended to the boot id of a receipt if the wall clock was behind the time in the replicated state,
+// or may have been behind another node's clock. After a reboot, the time of such a check-in needs a review. An older
 // binary treats the longer id as that of a different boot.
-const behindMark = " behind"
+const behindSuffix = " behind"
 
 // sameClock is the largest difference at which two clocks count as showing the same time.
 const sameClock attendance.Millis = 60_000
@@ -33,7 +33,7 @@ func (q *Queue) receipt(received time.Time) store.Receipt {
 		wall = site.Machine - attendance.Millis(age.Milliseconds())
 	}
 	if site.Doubt == siteclock.Behind || site.Doubt == siteclock.Split { // Split: the nodes' clocks disagree.
-		id += behindMark
+		id += behindSuffix
 	}
 	return store.Receipt{
 		Wall: min(max(0, wall), attendance.MaxMillis),
@@ -44,7 +44,7 @@ func (q *Queue) receipt(received time.Time) store.Receipt {
 // bootAge returns the age of a receipt by the boot clock. That is known until the machine restarts.
 func (q *Queue) bootAge(r store.Receipt) (age time.Duration, known bool) {
 	id, since := q.cfg.Clock.Boot()
-	return max(0, since-r.Boot.Duration()), id != "" && id == strings.TrimSuffix(r.BootID, behindMark)
+	return max(0, since-r.Boot.Duration()), id != "" && id == strings.TrimSuffix(r.BootID, behindSuffix)
 }
 
 // request returns the proposal for an entry of the outbox, the queue on this node's disk. Until the machine restarts,
@@ -62,7 +62,7 @@ func (q *Queue) request(e store.OutboxEntry) cluster.Request {
 		}
 	default:
 		body.WallClock, body.ReceivedAt = true, e.Receipt.Wall
-		body.InDoubt = strings.HasSuffix(e.Receipt.BootID, behindMark)
+		body.InDoubt = strings.HasSuffix(e.Receipt.BootID, behindSuffix)
 	}
 	command := e.Command
 	command.Body = body

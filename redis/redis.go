@@ -64,9 +64,9 @@ type Client struct {
 	outage          logs.Outage // causes that were already logged during the current outage
 	refusedOptional logs.Outage // optional commands whose refusal was already logged
 
-	mu      sync.Mutex
-	cause   error  // why the breaker is open; nil when it is closed
-	session uint64 // number of times that the breaker has closed
+	mu         sync.Mutex
+	cause      error  // why the breaker is open; nil when it is closed
+	generation uint64 // number of times that the breaker has closed
 }
 
 // New returns a client whose breaker is open until Run has reached Redis. Close it after all of its users have stopped.
@@ -133,7 +133,7 @@ func (c *Client) probe(ctx context.Context, withPermissions bool) {
 	case c.cause != nil && withPermissions: // The breaker closes only after the permissions were checked, too.
 		c.cause = nil
 		c.outage.End()
-		c.session++
+		c.generation++
 		c.cfg.Log.Info("connected to redis")
 	}
 }
@@ -148,24 +148,24 @@ func (c *Client) open(cause error) {
 
 // Err returns nil while the breaker is closed, and else ErrDown with the cause.
 func (c *Client) Err() error {
-	_, err := c.Session()
+	_, err := c.Generation()
 	return err
 }
 
-// Session returns the number of the current session, which is the period since the breaker last closed. A new number
+// Generation returns the number of the current session, which is the period since the breaker last closed. A new number
 // means that Redis was unavailable, and may have lost data. While the breaker is open, Session returns ErrDown with the
 // cause.
-func (c *Client) Session() (uint64, error) {
+func (c *Client) Generation() (uint64, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.cause != nil {
 		return 0, fmt.Errorf("%w: %w", ErrDown, c.cause)
 	}
-	return c.session, nil
+	return c.generation, nil
 }
 
 // note opens the breaker if a call has failed without a reply. It ignores a call from an earlier session.
-func (c *Client) note(session uint64, cmd redis.Cmder, err error) {
+func (c *Client) note(generation uint64, cmd redis.Cmder, err error) {
 	switch {
 	case err == nil, errors.Is(err, context.Canceled):
 		return
@@ -176,22 +176,22 @@ func (c *Client) note(session uint64, cmd redis.Cmder, err error) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.cause == nil && c.session == session {
+	if c.cause == nil && c.generation == generation {
 		c.open(err)
 	}
 }
 
 // breaker runs a call, or fails it at once while the breaker is open.
 func (c *Client) breaker(ctx context.Context, cmds []redis.Cmder, call func() error) error {
-	session, err := c.Session()
+	generation, err := c.Generation()
 	if ctx.Value(probing{}) != nil {
-		session, err = 0, nil
+		generation, err = 0, nil
 	}
 	if err != nil {
 		return fail(cmds, err)
 	}
 	err = call()
-	c.note(session, cmds[0], err)
+	c.note(generation, cmds[0], err)
 	return err
 }
 

@@ -85,7 +85,7 @@ func TestFailureOpensBreaker(t *testing.T) {
 		t.Run(what, func(t *testing.T) {
 			r := redistest.Start(t)
 			c := r.Connect(member{})
-			before, err := c.Session()
+			before, err := c.Generation()
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -100,7 +100,7 @@ func TestFailureOpensBreaker(t *testing.T) {
 			}
 			f.repair(r)
 			redistest.Await(t, "the breaker closes", func() bool { return c.Err() == nil })
-			if now, err := c.Session(); err != nil || now == before {
+			if now, err := c.Generation(); err != nil || now == before {
 				t.Errorf("session %d after %d, %v", now, before, err)
 			}
 		})
@@ -145,7 +145,7 @@ func (h hook) ProcessPipelineHook(next goredis.ProcessPipelineHook) goredis.Proc
 // A value of megabytes may take longer than its timeout, although Redis works.
 func TestSlowValueDoesNotOpenBreaker(t *testing.T) {
 	c := redistest.Start(t).Connect(member{})
-	before, err := c.Session()
+	before, err := c.Generation()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -158,7 +158,7 @@ func TestSlowValueDoesNotOpenBreaker(t *testing.T) {
 	if err := c.Get(t.Context(), "large").Err(); !errors.Is(err, context.DeadlineExceeded) {
 		t.Fatal(err)
 	}
-	if after, err := c.Session(); err != nil || after != before {
+	if after, err := c.Generation(); err != nil || after != before {
 		t.Errorf("session %d after %d, %v", after, before, err)
 	}
 }
@@ -178,7 +178,7 @@ func TestLateFailureDoesNotReopenBreaker(t *testing.T) {
 		}
 		return next(ctx, cmd)
 	}))
-	before, err := c.Session()
+	before, err := c.Generation()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -186,13 +186,16 @@ func TestLateFailureDoesNotReopenBreaker(t *testing.T) {
 	go func() { late <- c.Echo(t.Context(), "x").Err() }()
 	<-started
 	c.Ping(t.Context())
-	redistest.Await(t, "the breaker opens and closes", func() bool { now, err := c.Session(); return err == nil && now != before })
-	before, _ = c.Session()
+	redistest.Await(t, "the breaker opens and closes", func() bool {
+		now, err := c.Generation()
+		return err == nil && now != before
+	})
+	before, _ = c.Generation()
 	close(end)
 	if err := <-late; !errors.Is(err, context.DeadlineExceeded) {
 		t.Fatal(err)
 	}
-	if now, err := c.Session(); err != nil || now != before {
+	if now, err := c.Generation(); err != nil || now != before {
 		t.Errorf("session %d after %d, %v", now, before, err)
 	}
 }

@@ -27,16 +27,16 @@ func decodeSignIn(b []byte) (s SignIn, err error) {
 }
 
 // SignIn returns a sign-in of a user, or ErrNotFound.
-func (r *ReadTx) SignIn(user uint64, id attendance.SessionID) (SignIn, error) {
-	if r.tx.Bucket(bucketSessions) == nil {
+func (r *ReadTx) SignIn(user uint64, id attendance.SignInID) (SignIn, error) {
+	if r.tx.Bucket(bucketSignIns) == nil {
 		return SignIn{}, ErrNotFound
 	}
-	return get(r.tx, bucketSessions, keyPair(user, uint64(id)), decodeSignIn)
+	return get(r.tx, bucketSignIns, keyPair(user, uint64(id)), decodeSignIn)
 }
 
 // PastSignOuts is the id of the ended row that replaces a user's expired sign-outs. Its Issued and Expires are the
 // latest of theirs. It matters only after the clock was set back, which makes their tokens current again.
-const PastSignOuts attendance.SessionID = math.MaxUint64
+const PastSignOuts attendance.SignInID = math.MaxUint64
 
 // IsSignedOut reports whether the user has signed out of a session. A session without a row counts as signed out if it
 // may be one of the [PastSignOuts].
@@ -55,10 +55,10 @@ func (r *ReadTx) IsSignedOut(s attendance.SignIn) (bool, error) {
 
 // SignIns returns the sign-ins of a user, newest first. Some may be expired or outdated.
 func (r *ReadTx) SignIns(user uint64) (all []SignIn, err error) {
-	for _, v := range r.rows(bucketSessions, keySeq(user), idLen) {
+	for _, v := range r.rows(bucketSignIns, keySeq(user), idLen) {
 		s, err := decodeSignIn(v)
 		if err != nil {
-			return nil, fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketSessions, err)
+			return nil, fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketSignIns, err)
 		}
 		all = append(all, s)
 	}
@@ -71,12 +71,12 @@ func (t *Tx) PutSignIn(s SignIn) error {
 	if s.Ended {
 		t.principals = nil
 	}
-	return t.put(bucketSessions, keyPair(s.UserID, uint64(s.ID)), attendance.EncodeRow(s.fields()...))
+	return t.put(bucketSignIns, keyPair(s.UserID, uint64(s.ID)), attendance.EncodeRow(s.fields()...))
 }
 
 // DeleteSignIn deletes a stored session.
 func (t *Tx) DeleteSignIn(s SignIn) error {
-	return t.tx.Bucket(bucketSessions).Delete(keyPair(s.UserID, uint64(s.ID)))
+	return t.tx.Bucket(bucketSignIns).Delete(keyPair(s.UserID, uint64(s.ID)))
 }
 
 // HasTemporaryPassword reports whether another user has set the password of a user.

@@ -20,12 +20,12 @@ func (r *ReadTx) unnamedAct(seq uint64) (Act, error) {
 	if err != nil {
 		return Act{}, err
 	}
-	mark, isUndone, err := r.undoMarkOf(e.Seq)
+	row, isUndone, err := r.undoneRowOf(e.Seq)
 	if err != nil {
 		return Act{}, err
 	}
 	if isUndone {
-		return r.newAct(mark.act, mark.kind)
+		return r.newAct(row.act, row.kind)
 	}
 
 	kind, decisions, err := r.classify(e)
@@ -80,7 +80,7 @@ func (r *ReadTx) isEntry(e attendance.Event) bool {
 		return false
 	}
 	if f, isFact := e.Detail.(attendance.Fact); isFact {
-		return f.IsAboutLetters() && !r.isDerived(e)
+		return f.IsAboutCodes() && !r.isDerived(e)
 	}
 	return isRevertible(e)
 }
@@ -133,7 +133,7 @@ func isRevertibleKind(kind attendance.FactKind) bool {
 // observation, and has no idempotency key.
 func isSideEffect(e attendance.Event) bool {
 	f, isFact := e.Detail.(attendance.Fact)
-	return isFact && e.Key == "" && (f.IsAboutLetters() || f.Kind() == attendance.ObservationFact)
+	return isFact && e.Key == "" && (f.IsAboutCodes() || f.Kind() == attendance.ObservationFact)
 }
 
 // decisionAfter returns the decision of the command that stored the event seq. The error is ErrNotFound if the event is

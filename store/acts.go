@@ -79,11 +79,11 @@ func (r *ReadTx) newAct(id uint64, kind attendance.ActKind) (Act, error) {
 	if err != nil {
 		return Act{}, err
 	}
-	mark, _, err := r.undoMarkOf(id)
+	row, _, err := r.undoneRowOf(id)
 	if err != nil {
 		return Act{}, err
 	}
-	return Act{ID: id, Kind: kind, By: e.Principal, At: e.At, Undone: mark.by}, nil
+	return Act{ID: id, Kind: kind, By: e.Principal, At: e.At, Undone: row.by}, nil
 }
 
 // namedAct is a row of the bucket acts.
@@ -206,25 +206,25 @@ func (t *Tx) releaseName(id uint64, by attendance.Principal, name attendance.Act
 	return t.delete(bucketActNames, key)
 }
 
-// undoMark is a row of the bucket undone. Its key is the seq of a decision that was undone.
-type undoMark struct {
+// undoneRow is a row of the bucket undone. Its key is the seq of a decision that was undone.
+type undoneRow struct {
 	act  uint64
 	kind attendance.ActKind
 	by   uint64 // seq of the undo's decision
 }
 
-func (m *undoMark) fields() []any { return []any{&m.act, (*uint8)(&m.kind), &m.by} }
+func (m *undoneRow) fields() []any { return []any{&m.act, (*uint8)(&m.kind), &m.by} }
 
-func decodeUndoMark(v []byte) (m undoMark, _ error) {
+func decodeUndoneRow(v []byte) (m undoneRow, _ error) {
 	err := attendance.DecodeRow(v, m.fields()...)
 	return m, err
 }
 
-func (r *ReadTx) undoMarkOf(seq uint64) (undoMark, bool, error) {
+func (r *ReadTx) undoneRowOf(seq uint64) (undoneRow, bool, error) {
 	if !r.IsUndone(seq) {
-		return undoMark{}, false, nil
+		return undoneRow{}, false, nil
 	}
-	m, err := get(r.tx, bucketUndone, keySeq(seq), decodeUndoMark)
+	m, err := get(r.tx, bucketUndone, keySeq(seq), decodeUndoneRow)
 	return m, err == nil, err
 }
 
@@ -234,8 +234,8 @@ func (r *ReadTx) IsUndone(seq uint64) bool { return r.value(bucketUndone, keySeq
 
 // MarkUndone marks a duplicate check-in that goes with the record that an undo has just withdrawn.
 func (t *Tx) MarkUndone(seq uint64) error {
-	mark := undoMark{act: seq, kind: attendance.EntryAct, by: t.meta.Seq}
-	return t.put(bucketUndone, keySeq(seq), attendance.EncodeRow(mark.fields()...))
+	row := undoneRow{act: seq, kind: attendance.EntryAct, by: t.meta.Seq}
+	return t.put(bucketUndone, keySeq(seq), attendance.EncodeRow(row.fields()...))
 }
 
 // EndUndoStep stores the progress after a step whose decision is the newest event. An act of which nothing could be
@@ -261,9 +261,9 @@ func (t *Tx) EndUndoStep(act Act, step UndoStep) error {
 		undone = append(append(undone, act.ID), act.decisions...)
 	}
 
-	mark := undoMark{act: act.ID, kind: act.Kind, by: t.meta.Seq}
+	undoRecord := undoneRow{act: act.ID, kind: act.Kind, by: t.meta.Seq}
 	for _, seq := range undone {
-		if err := t.put(bucketUndone, keySeq(seq), attendance.EncodeRow(mark.fields()...)); err != nil {
+		if err := t.put(bucketUndone, keySeq(seq), attendance.EncodeRow(undoRecord.fields()...)); err != nil {
 			return err
 		}
 	}

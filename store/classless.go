@@ -14,7 +14,7 @@ import (
 //   - after the pupil has left a class, so that a graduate who is still listed in the scouts is not marked absent;
 //   - before the pupil's first class, on days when other people are in a class. In a school that has only departments,
 //     pupils must therefore attend them.
-func (g *Register) classless(u attendance.User, f *attendance.JudgeInput) (days attendance.DaySet, err error) {
+func (g *Register) classless(u attendance.User, f *attendance.EvalInput) (days attendance.DaySet, err error) {
 	if u.Role != attendance.Student {
 		return nil, nil
 	}
@@ -101,7 +101,7 @@ func (g *Register) daysWithClasses() (attendance.DaySet, error) {
 // InClasses returns a slice, indexed by user id, that reports whether each user is a member of a class. It reads all
 // memberships in one scan.
 func (r *ReadTx) InClasses() ([]bool, error) {
-	var site attendance.JudgeInput
+	var site attendance.EvalInput
 	if err := r.readGroupKinds(&site); err != nil {
 		return nil, err
 	}

@@ -4,7 +4,7 @@ import "github.com/hadir-school/hadir/attendance"
 
 // Club divides the members of a department on one day. It is zero for a class.
 type Club struct {
-	Members []uint64 // the pupils for whom the group is only a club, ascending; see [attendance.JudgeInput.IsClub]
+	Members []uint64 // the pupils for whom the group is only a club, ascending; see [attendance.EvalInput.IsClub]
 	Others  []uint64 // the members whose school day it records, such as staff, ascending
 }
 

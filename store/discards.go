@@ -13,7 +13,7 @@ import (
 // repeatsOfDiscarded returns the duplicates of the discarded records in f, one person's data, that were decided after
 // the discarding correction. They count in place of the record. For example, a scan at 06:50 is discarded at 06:52, and
 // the pupil really arrives at 06:53. The second scan is a duplicate only because of a check-in that does not count.
-func (r *ReadTx) repeatsOfDiscarded(f attendance.JudgeInput) (all []attendance.Sighting, err error) {
+func (r *ReadTx) repeatsOfDiscarded(f attendance.EvalInput) (all []attendance.Sighting, err error) {
 	for _, fact := range f.Entered {
 		c, _ := fact.Content.(attendance.Correction)
 		for _, d := range c.Discards {

@@ -8,7 +8,7 @@ import "github.com/hadir-school/hadir/attendance"
 
 // markDoubted sets [attendance.Observed.DoubtedAt] in the absent marks of f, one person's data. It does so if a backup
 // was restored after the mark, and that restore lost a part of the mark's session (such as the school day's morning).
-func (r *ReadTx) markDoubted(f *attendance.JudgeInput) error {
+func (r *ReadTx) markDoubted(f *attendance.EvalInput) error {
 	for i := range f.Observations {
 		o := &f.Observations[i]
 		if o.IsTick() || o.IsOwn() { // The mark says present or late, or is about the teacher who saved it.
@@ -34,7 +34,7 @@ func (r *ReadTx) markDoubted(f *attendance.JudgeInput) error {
 }
 
 // restoredAt returns the time of the last restore that may have lost an arrival for a person's session, or 0.
-func (r *ReadTx) restoredAt(f *attendance.JudgeInput, day attendance.Day, number uint8) (attendance.Millis, error) {
+func (r *ReadTx) restoredAt(f *attendance.EvalInput, day attendance.Day, number uint8) (attendance.Millis, error) {
 	lost, err := r.LostIntervals()
 	if err != nil || len(lost) == 0 {
 		return 0, err

@@ -32,7 +32,7 @@ func entryDays(e attendance.Event) attendance.DayRange {
 	case attendance.Tap:
 		return d.Day.Only()
 	case attendance.Fact:
-		if d.IsAboutLetters() || d.Kind() == attendance.ObservationFact {
+		if d.IsAboutCodes() || d.Kind() == attendance.ObservationFact {
 			return d.Days()
 		}
 	}

@@ -55,7 +55,7 @@ func (r *ReadTx) DirectionFor(level uint32, user uint64, at attendance.Millis) (
 }
 
 // closedAt returns when staff cancelled school on a day, if they did so on that day. Otherwise it returns 0.
-func (r *ReadTx) closedAt(f *attendance.JudgeInput, day attendance.Day) (attendance.Millis, error) {
+func (r *ReadTx) closedAt(f *attendance.EvalInput, day attendance.Day) (attendance.Millis, error) {
 	special, ok := f.SpecialDayOn(day)
 	if !ok || len(f.Timetable(day)) > 0 {
 		return 0, nil
@@ -71,10 +71,10 @@ func (r *ReadTx) closedAt(f *attendance.JudgeInput, day attendance.Day) (attenda
 }
 
 // factsAround returns a user's attendance data for a day and the day before, whose night session may reach into it.
-func (r *ReadTx) factsAround(user uint64, day attendance.Day) (attendance.JudgeInput, error) {
+func (r *ReadTx) factsAround(user uint64, day attendance.Day) (attendance.EvalInput, error) {
 	g, err := r.Register(attendance.DayRange{Since: day - 1, Until: day + 1})
 	if err != nil {
-		return attendance.JudgeInput{}, err
+		return attendance.EvalInput{}, err
 	}
 	_, f, err := g.Read(user)
 	return f, err
@@ -82,7 +82,7 @@ func (r *ReadTx) factsAround(user uint64, day attendance.Day) (attendance.JudgeI
 
 // readExits completes a user's check-ins on the days of an exit or a closure. It sets IsGuess, and adds the duplicates
 // that record a return.
-func (r *ReadTx) readExits(user uint64, f *attendance.JudgeInput) error {
+func (r *ReadTx) readExits(user uint64, f *attendance.EvalInput) error {
 	days := f.GuessDays()
 	for i := range f.Records {
 		if len(days) == 0 || !days.Overlaps(r.DayAt(f.Records[i].At).Only()) {
@@ -131,7 +131,7 @@ func (r *ReadTx) isReturn(tap attendance.Tap) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	f := attendance.JudgeInput{Entered: entered}
+	f := attendance.EvalInput{Entered: entered}
 	if !f.ExitDays().Overlaps(day.Only()) {
 		return false, nil
 	}

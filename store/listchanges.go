@@ -133,7 +133,7 @@ func (t *Tx) AddListChange(user uint64, c attendance.ListChange) error {
 
 	row := listChange{ListChange: c}
 	for _, f := range facts {
-		if f.IsAboutLetters() { // It is a leave note or a correction.
+		if f.IsAboutCodes() { // It is a leave note or a correction.
 			row.stood = append(row.stood, f.Seq)
 		}
 	}
@@ -192,8 +192,8 @@ func (t *Tx) DropListChanges(p attendance.DayRange, limit int) (n int, err error
 }
 
 // settle adjusts f.Groups and f.LastDays for each day on which the user has list changes; see
-// [attendance.JudgeInput.Settle].
-func (g *Register) settle(u attendance.User, f *attendance.JudgeInput) error {
+// [attendance.EvalInput.Settle].
+func (g *Register) settle(u attendance.User, f *attendance.EvalInput) error {
 	days, err := g.tx.listChanges(u.ID, g.period.Widen(1).Within(g.first.Onwards()))
 	if err != nil {
 		return err
@@ -225,7 +225,7 @@ func (g *Register) settle(u attendance.User, f *attendance.JudgeInput) error {
 // was in before those changes.
 func (g *Register) factsAround(
 	u attendance.User, groups map[uint64]attendance.DaySet, changes []attendance.ListChange,
-) (f attendance.JudgeInput, err error) {
+) (f attendance.EvalInput, err error) {
 	day := changes[0].Day
 	var earlier []uint64
 	for _, c := range changes {
@@ -249,7 +249,7 @@ func (g *Register) factsAround(
 }
 
 // DaysIn returns, by group, the days in p that count for a user. A day on which the memberships changed is attributed
-// by [attendance.JudgeInput.Settle].
+// by [attendance.EvalInput.Settle].
 func (r *ReadTx) DaysIn(user uint64, p attendance.DayRange) (map[uint64]attendance.DaySet, error) {
 	groups := make(map[uint64]attendance.DaySet)
 	all, errAll := r.MembershipsOf(user)

@@ -33,7 +33,7 @@ func (r *ReadTx) runningSessions(now attendance.Millis) (all []attendance.DatedS
 	if err != nil || !g.HasNights() {
 		return nil, err
 	}
-	add := func(f attendance.JudgeInput) {
+	add := func(f attendance.EvalInput) {
 		if s := f.Running(now); s.Number != 0 && !slices.Contains(all, s) { // Number is 0 on a day without sessions.
 			all = append(all, s)
 		}
@@ -108,7 +108,7 @@ func (r *ReadTx) dayOf(t attendance.Millis) attendance.Day {
 func (g *Register) HasNights() bool { return g.site.HasNights() }
 
 // Schedule returns the data that determines a user's sessions, or ErrNotFound. For user 0, it returns the site's data.
-func (g *Register) Schedule(user uint64) (attendance.JudgeInput, error) {
+func (g *Register) Schedule(user uint64) (attendance.EvalInput, error) {
 	if user == 0 {
 		return g.site, nil
 	}

@@ -7,21 +7,21 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Register loads what [attendance.Judge] needs to compute people's attendance codes for a range of days: memberships,
-// schedules, notes, teachers' marks and check-ins. It reads the data that people share only once, so use one Register
-// for a whole report. It is valid as long as its transaction.
+// Register loads what [attendance.Evaluate] needs to compute people's attendance codes for a range of days:
+// memberships, schedules, notes, teachers' marks and check-ins. It reads the data that people share only once, so use
+// one Register for a whole report. It is valid as long as its transaction.
 //
 // An attendance code, also called a letter, is a result such as present, late or absent. A fact is entered data, such
 // as a schedule or a leave note. The site is the whole school, and a record is an accepted check-in.
 type Register struct {
-	// LettersOnly speeds up reads that need only attendance codes. It reads check-ins from the index instead of their
+	// CodesOnly speeds up reads that need only attendance codes. It reads check-ins from the index instead of their
 	// events, so it cannot tell whether one was made away from school. Codes and minutes late are unaffected.
-	LettersOnly bool
+	CodesOnly bool
 
 	tx     *ReadTx
 	period attendance.DayRange
-	site   attendance.JudgeInput // the data that all people share
-	first  attendance.Day        // first day whose records are all retained; see firstDay
+	site   attendance.EvalInput // the data that all people share
+	first  attendance.Day       // first day whose records are all retained; see firstDay
 
 	staffPauses attendance.DaySet // days on which staff attendance was switched off
 
@@ -59,14 +59,14 @@ func (r *ReadTx) Register(p attendance.DayRange) (*Register, error) {
 
 // SiteFacts returns the facts about groups and the site for the days in p. A read-only transaction caches the result,
 // because a page needs it for many rows.
-func (r *ReadTx) SiteFacts(p attendance.DayRange) (f attendance.JudgeInput, err error) {
+func (r *ReadTx) SiteFacts(p attendance.DayRange) (f attendance.EvalInput, err error) {
 	f, isKept := r.sites[p]
 	if !isKept {
 		if f, err = r.readSiteFacts(p); err != nil || r.tx.Writable() {
 			return f, err
 		}
 		if r.sites == nil {
-			r.sites = make(map[attendance.DayRange]attendance.JudgeInput)
+			r.sites = make(map[attendance.DayRange]attendance.EvalInput)
 		}
 		r.sites[p] = f
 	}
@@ -74,8 +74,8 @@ func (r *ReadTx) SiteFacts(p attendance.DayRange) (f attendance.JudgeInput, err 
 	return f, nil
 }
 
-func (r *ReadTx) readSiteFacts(p attendance.DayRange) (f attendance.JudgeInput, err error) {
-	f = attendance.JudgeInput{Zone: r.params.Zone, CountsFrom: r.params.CountsFrom}
+func (r *ReadTx) readSiteFacts(p attendance.DayRange) (f attendance.EvalInput, err error) {
+	f = attendance.EvalInput{Zone: r.params.Zone, CountsFrom: r.params.CountsFrom}
 	if f.Entered, err = r.FactsBySeq(0, p); err != nil {
 		return f, err
 	}
@@ -84,7 +84,7 @@ func (r *ReadTx) readSiteFacts(p attendance.DayRange) (f attendance.JudgeInput, 
 }
 
 // readGroupKinds sets f.OtherKind and f.Departments, which are the same for every range of days.
-func (r *ReadTx) readGroupKinds(f *attendance.JudgeInput) (err error) {
+func (r *ReadTx) readGroupKinds(f *attendance.EvalInput) (err error) {
 	for _, kept := range r.sites { // Any cached range will do.
 		f.OtherKind, f.Departments = kept.OtherKind, kept.Departments
 		return nil
@@ -135,10 +135,10 @@ func (r *ReadTx) FactsBySeq(subject uint64, p attendance.DayRange) ([]attendance
 //
 // The state machine infers the direction of some card scans from this data; see [ReadTx.DirectionFor]. A change that
 // alters such a direction needs a new command level. The scenario "exits" in tests/compat pins them.
-func (g *Register) Read(user uint64) (attendance.User, attendance.JudgeInput, error) {
+func (g *Register) Read(user uint64) (attendance.User, attendance.EvalInput, error) {
 	u, err := g.tx.User(user)
 	if err != nil {
-		return u, attendance.JudgeInput{}, err
+		return u, attendance.EvalInput{}, err
 	}
 	f, err := g.facts(u)
 	return u, f, err
@@ -146,10 +146,10 @@ func (g *Register) Read(user uint64) (attendance.User, attendance.JudgeInput, er
 
 // ScheduleOf returns the data that determines a user's sessions during p. For the zero user, it returns the site's
 // data.
-func (r *ReadTx) ScheduleOf(u attendance.User, p attendance.DayRange) (attendance.JudgeInput, error) {
+func (r *ReadTx) ScheduleOf(u attendance.User, p attendance.DayRange) (attendance.EvalInput, error) {
 	g, err := r.Register(p)
 	if err != nil {
-		return attendance.JudgeInput{}, err
+		return attendance.EvalInput{}, err
 	}
 	if u.ID == 0 {
 		return g.site, nil
@@ -159,10 +159,10 @@ func (r *ReadTx) ScheduleOf(u attendance.User, p attendance.DayRange) (attendanc
 
 // entered returns a user's memberships and the facts that people have entered, such as schedules and notes. It omits
 // observations and check-ins; see facts.
-func (g *Register) entered(u attendance.User) (f attendance.JudgeInput, err error) {
+func (g *Register) entered(u attendance.User) (f attendance.EvalInput, err error) {
 	f = g.site
 	f.IsStaff = u.Role != attendance.Student
-	if f.Groups, err = g.judgedDays(u); err != nil {
+	if f.Groups, err = g.evaluatedDays(u); err != nil {
 		return f, err
 	}
 	// Decide for which groups a day counts if the user changed groups during that day.
@@ -177,7 +177,7 @@ func (g *Register) entered(u attendance.User) (f attendance.JudgeInput, err erro
 }
 
 // addEntered sets f.Entered to the facts about the user, the site and the groups in f.Groups, in their order.
-func (g *Register) addEntered(u attendance.User, f *attendance.JudgeInput) (err error) {
+func (g *Register) addEntered(u attendance.User, f *attendance.EvalInput) (err error) {
 	if f.Entered, err = g.tx.FactsAbout(u.ID, g.period.Widen(1)); err != nil {
 		return err
 	}
@@ -211,8 +211,8 @@ func (g *Register) factsFor(groups map[uint64]attendance.DaySet) []attendance.Fa
 // bothSet reports whether a and b are both non-nil or both nil.
 func bothSet(a, b attendance.DaySet) bool { return (a != nil) == (b != nil) }
 
-// facts returns the complete input of [attendance.Judge] for a user.
-func (g *Register) facts(u attendance.User) (f attendance.JudgeInput, err error) {
+// facts returns the complete input of [attendance.Evaluate] for a user.
+func (g *Register) facts(u attendance.User) (f attendance.EvalInput, err error) {
 	if f, err = g.entered(u); err != nil {
 		return f, err
 	}
@@ -238,12 +238,12 @@ func (g *Register) facts(u attendance.User) (f attendance.JudgeInput, err error)
 	// If a correction has discarded a record, later duplicates of that record count in its place.
 	repeats, err := g.tx.repeatsOfDiscarded(f)
 	if err != nil {
-		return attendance.JudgeInput{}, err
+		return attendance.EvalInput{}, err
 	}
 	// A duplicate also counts if it follows a check-in in the other direction.
 	reversals, err := g.tx.reversals(u.ID, f.Records, f.Claims)
 	if err != nil {
-		return attendance.JudgeInput{}, err
+		return attendance.EvalInput{}, err
 	}
 	reversals = slices.DeleteFunc(reversals, func(x attendance.Sighting) bool { return slices.Contains(repeats, x) })
 	f.Records = append(append(f.Records, repeats...), reversals...)
@@ -251,9 +251,9 @@ func (g *Register) facts(u attendance.User) (f attendance.JudgeInput, err error)
 	return f, err
 }
 
-// judgedDays returns, by group, the days for which a user gets attendance codes. These are the days of membership,
+// evaluatedDays returns, by group, the days for which a user gets attendance codes. These are the days of membership,
 // except those on which the account was inactive, staff attendance was paused, or records may have been deleted.
-func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.DaySet, error) {
+func (g *Register) evaluatedDays(u attendance.User) (map[uint64]attendance.DaySet, error) {
 	excluded, err := g.tx.InactiveDays(u)
 	if err != nil {
 		return nil, err
@@ -291,7 +291,7 @@ func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []
 			continue
 		}
 		// The index row suffices unless a later event has changed the record.
-		if g.LettersOnly && !g.hasOverlay(row.seq) {
+		if g.CodesOnly && !g.hasOverlay(row.seq) {
 			plain.Seq, plain.Kind = row.seq, row.kind
 			plain.At = row.at
 			all = append(all, plain)
@@ -340,11 +340,11 @@ func (r *ReadTx) withDuplicates(x attendance.Sighting, user uint64) (attendance.
 	return x, nil
 }
 
-// claims returns a user's offline check-ins in [from, until) that await a review. Unless g.LettersOnly is set, it adds
+// claims returns a user's offline check-ins in [from, until) that await a review. Unless g.CodesOnly is set, it adds
 // from their events whether each was made away from school.
 func (g *Register) claims(user uint64, from, until attendance.Millis) ([]attendance.Claim, error) {
 	all, err := g.tx.Claims(user, from, until)
-	if err != nil || g.LettersOnly {
+	if err != nil || g.CodesOnly {
 		return all, err
 	}
 
@@ -358,10 +358,10 @@ func (g *Register) claims(user uint64, from, until attendance.Millis) ([]attenda
 	return all, nil
 }
 
-// record returns the record of an index row. With g.LettersOnly, it does not read the event, and sets only the id, the
+// record returns the record of an index row. With g.CodesOnly, it does not read the event, and sets only the id, the
 // kind and the times.
 func (g *Register) record(row timeRow) (attendance.Record, error) {
-	if g.LettersOnly {
+	if g.CodesOnly {
 		return g.tx.withOverlay(attendance.Record{ID: row.seq, Kind: row.kind, At: row.at, FirstSeenAt: row.at})
 	}
 	return g.tx.Record(row.seq)

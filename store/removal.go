@@ -104,7 +104,7 @@ func (r *ReadTx) hasSignedLine(group uint64, month attendance.DayRange, user uin
 // countsChanges reports whether the list changes of one day count for a user. For a removed user, they count only if a
 // closed month has signed the day.
 func (r *ReadTx) countsChanges(
-	u attendance.User, f *attendance.JudgeInput, changes []attendance.ListChange,
+	u attendance.User, f *attendance.EvalInput, changes []attendance.ListChange,
 ) (bool, error) {
 	day := changes[0].Day
 	if !u.Removed || f.IsMember(day) {

@@ -83,11 +83,11 @@ func (r *ReadTx) LastExpired(today attendance.Day) (seq uint64, err error) {
 // the free text in the user's facts, the photos of the user's notes, and the values that are kept for an undo or
 // for closed months. It also hides the user's personal data in all events, until EraseEvents deletes it.
 func (t *Tx) EraseUser(id uint64) error {
-	sessions, err := t.SignIns(id)
+	signIns, err := t.SignIns(id)
 	if err != nil {
 		return err
 	}
-	for _, s := range sessions {
+	for _, s := range signIns {
 		if err := t.DeleteSignIn(s); err != nil {
 			return err
 		}
@@ -150,8 +150,8 @@ func (t *Tx) DropEvents(limit int) error {
 		return nil
 	}
 	// A watermark is the last event that an export target has received. Keep ExportMargin events before it, too.
-	for _, mark := range t.Watermarks() {
-		through = min(through, mark-min(mark, t.params.ExportMargin))
+	for _, watermark := range t.Watermarks() {
+		through = min(through, watermark-min(watermark, t.params.ExportMargin))
 	}
 	for n := 0; n < limit && t.meta.FirstSeq <= through; n++ {
 		e, err := t.Event(t.meta.FirstSeq)

@@ -52,7 +52,7 @@ func (r *ReadTx) countingRepeats(user uint64, record attendance.Sighting) ([]att
 	return slices.DeleteFunc(all, func(x attendance.Sighting) bool { return x.Seq <= after }), nil
 }
 
-// compareSightings orders check-ins as [attendance.Judge] does: by time, and an arrival before a departure.
+// compareSightings orders check-ins as [attendance.Evaluate] does: by time, and an arrival before a departure.
 func compareSightings(x, y attendance.Sighting) int {
 	return cmp.Or(cmp.Compare(x.At, y.At), cmp.Compare(x.Kind, y.Kind))
 }
@@ -179,7 +179,7 @@ func (r *ReadTx) Reverses(tap attendance.Tap) (bool, error) {
 		return false, nil
 	}
 
-	g := Register{tx: r, LettersOnly: true}
+	g := Register{tx: r, CodesOnly: true}
 	records, err := g.sightings(tap.UserID, tap.At-2*reach, tap.At+1)
 	if err != nil {
 		return false, err

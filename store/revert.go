@@ -310,7 +310,7 @@ func (p *planner) planFact(c *factChange) ([]Revert, error) {
 		if call, isRollCall := f.Content.(attendance.RollCall); isRollCall {
 			x.GroupID = call.GroupID
 		}
-		if f.Kind().ChangesLetters() || x.GroupID != 0 {
+		if f.Kind().ChangesCodes() || x.GroupID != 0 {
 			x.Days = x.Days.With(f.Days())
 		}
 	}

@@ -55,7 +55,7 @@ func (p *planner) hasAttendance(user uint64, days attendance.DaySet) (bool, erro
 	}
 
 	isEntered := func(f attendance.Fact) bool {
-		return f.Seq > p.act.ID && f.IsAboutLetters() && days.Overlaps(f.Days())
+		return f.Seq > p.act.ID && f.IsAboutCodes() && days.Overlaps(f.Days())
 	}
 	isSeen := func(o attendance.Observed) bool {
 		return o.Seq > p.act.ID && o.Saw != attendance.Absent && days.Overlaps(o.Days())

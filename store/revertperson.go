@@ -303,7 +303,7 @@ func (p *planner) planNewPerson(now Person, changes []personChange, others []Rev
 func isSameAccount(a, b attendance.User) bool {
 	isSameStatus := statusOf(a) == statusOf(b)
 	a.PrintedCard, a.Active = b.PrintedCard, b.Active
-	a.SessionEpoch, a.UpdatedAt = b.SessionEpoch, b.UpdatedAt
+	a.SignInEpoch, a.UpdatedAt = b.SignInEpoch, b.UpdatedAt
 	return isSameStatus && a == b
 }
 

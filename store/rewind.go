@@ -25,8 +25,8 @@ type Later struct {
 // its sick note. The second result contains a correction from 09:00, and a note that was approved at 09:00. Changing
 // the text or the last day of a note does not change its time.
 func (r *ReadTx) Rewind(
-	f attendance.JudgeInput, to attendance.Millis,
-) (then attendance.JudgeInput, later Later, _ error) {
+	f attendance.EvalInput, to attendance.Millis,
+) (then attendance.EvalInput, later Later, _ error) {
 	first, err := r.FirstSince(to + 1)
 	if err != nil {
 		return then, later, err

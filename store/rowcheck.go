@@ -137,7 +137,7 @@ var rowChecks = []struct {
 		s, err := attendance.DecodeSecret(v)
 		return err == nil && s.Name == string(k)
 	}},
-	{bucketSessions, func(_ *ReadTx, k, v []byte) bool {
+	{bucketSignIns, func(_ *ReadTx, k, v []byte) bool {
 		s, err := decodeSignIn(v)
 		return err == nil && bytes.Equal(k, keyPair(s.UserID, uint64(s.ID)))
 	}},
@@ -170,8 +170,8 @@ var rowChecks = []struct {
 		_, err := r.Phones(seqOf(k))
 		return err == nil
 	}},
-	{bucketShifts, func(_ *ReadTx, _, v []byte) bool {
-		return attendance.DecodeRow(v, new(attendance.Shift).Fields()...) == nil
+	{bucketTimeCorrections, func(_ *ReadTx, _, v []byte) bool {
+		return attendance.DecodeRow(v, new(attendance.TimeCorrection).Fields()...) == nil
 	}},
 	{bucketStretches, func(_ *ReadTx, _, v []byte) bool {
 		return attendance.DecodeRow(v, new(attendance.ClockRun).Fields()...) == nil
@@ -191,7 +191,7 @@ var rowChecks = []struct {
 	{bucketLockouts, decodes(decodeLockout)},
 	{bucketReplaced, isSoundReplaced},
 	{bucketPrinted, isSoundPrinted},
-	{bucketUndone, decodes(decodeUndoMark)},
+	{bucketUndone, decodes(decodeUndoneRow)},
 	{bucketPhotos, isSoundPhotoPart},
 	{bucketPhotoNotes, isSoundPhoto},
 	{bucketPhotoDays, isSoundPhotoDay},

@@ -55,11 +55,11 @@ var (
 	bucketTokens      = []byte("tokens")
 	bucketTokenHashes = []byte("token_hashes")
 	bucketSecrets     = []byte("secrets")
-	bucketMarks       = []byte("marks")
+	bucketWatermarks  = []byte("marks")
 	bucketPeriods     = []byte("periods")
 	bucketUserPeriods = []byte("user_periods")
 	bucketPromotions  = []byte("promotions")
-	bucketSessions    = []byte("sessions")
+	bucketSignIns     = []byte("sessions")
 	bucketTemporary   = []byte("temporary_passwords")
 	bucketFacts       = []byte("facts")
 	bucketFactIDs     = []byte("fact_ids")
@@ -80,11 +80,11 @@ var (
 	bucketItems         = []byte("items")
 	bucketPrinted       = []byte("printed")
 
-	bucketShifts    = []byte("shifts")
-	bucketWithdrawn = []byte("withdrawn")
-	bucketStretches = []byte("stretches")
-	bucketDatings   = []byte("datings")
-	bucketSaves     = []byte("saves")
+	bucketTimeCorrections = []byte("shifts")
+	bucketWithdrawn       = []byte("withdrawn")
+	bucketStretches       = []byte("stretches")
+	bucketDatings         = []byte("datings")
+	bucketSaves           = []byte("saves")
 
 	bucketActs        = []byte("acts")
 	bucketActNames    = []byte("act_names")
@@ -104,16 +104,17 @@ var (
 	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
 		bucketTrail, bucketOpen, bucketResolved, bucketStats, bucketUsers, bucketIdentifiers, bucketPasswords,
-		bucketGroups, bucketMembers, bucketMemberships, bucketTokens, bucketTokenHashes, bucketSecrets, bucketMarks,
+		bucketGroups, bucketMembers, bucketMemberships, bucketTokens, bucketTokenHashes, bucketSecrets,
+		bucketWatermarks,
 	}
 	// datedBuckets are created by the first command of attendance.PeopleLevel or higher.
 	datedBuckets = [][]byte{bucketPeriods, bucketUserPeriods, bucketPromotions}
 	// optionalBuckets are created with their first row, by a command of attendance.AccountsLevel or higher.
 	optionalBuckets = [][]byte{
-		bucketSessions, bucketTemporary, bucketFacts, bucketFactIDs, bucketClaims, bucketInactive, bucketCards,
+		bucketSignIns, bucketTemporary, bucketFacts, bucketFactIDs, bucketClaims, bucketInactive, bucketCards,
 		bucketMachines, bucketBundles, bucketLines, bucketPhones, bucketPhoneUsers,
 		bucketArchive, bucketListChanges, bucketFormerMembers, bucketOtherKinds, bucketItems,
-		bucketShifts, bucketWithdrawn, bucketStretches, bucketDatings, bucketSaves,
+		bucketTimeCorrections, bucketWithdrawn, bucketStretches, bucketDatings, bucketSaves,
 		bucketPhotos, bucketPhotoNotes, bucketPhotoDays, bucketEquipped,
 		bucketActs, bucketActNames, bucketActCommands, bucketActRows, bucketReplaced, bucketUndone, bucketEnded,
 		bucketTurnedAway, bucketLockouts, bucketPrinted,
@@ -256,7 +257,7 @@ type Meta struct {
 	Users        uint64
 	Groups       uint64
 	Records      uint64 // attendance records, deleted ones included
-	SessionEpoch uint64 // login sessions with a lower epoch are invalid
+	SignInEpoch  uint64 // login sessions with a lower epoch are invalid
 }
 
 // History returns the name of the state's history, the sequence of events since the last restore or recovery.
@@ -275,6 +276,6 @@ func (m *Meta) fields() []any {
 	return []any{
 		m.Cluster[:], &m.Epoch, &m.Level, &m.Applied, &m.Term, &m.Clock, &m.SetBack, &m.KeyFloor, &m.Floor,
 		&m.PruneThrough, &m.FirstSeq, &m.Seq, m.Chain[:], &m.NextUser, &m.NextGroup, &m.NextToken, &m.Admins,
-		&m.Users, &m.Groups, &m.Records, &m.SessionEpoch,
+		&m.Users, &m.Groups, &m.Records, &m.SignInEpoch,
 	}
 }

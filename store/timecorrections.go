@@ -11,22 +11,22 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// A time correction (attendance.Shift) moves the events that a wrong clock has dated, for example by minus seven hours
-// if the clock showed 13:40 at 06:40. This file stores time corrections and their results, and finds the events that a
-// correction affects. Package fsm applies it. A clock run is a period in which the clock ran without a restart or a
-// jump (a step).
+// A time correction (attendance.TimeCorrection) moves the events that a wrong clock has dated, for example by minus
+// seven hours if the clock showed 13:40 at 06:40. This file stores time corrections and their results, and finds the
+// events that a correction affects. Package fsm applies it. A clock run is a period in which the clock ran without a
+// restart or a jump (a step).
 //
 // A seq is an event's sequence number. A record is an accepted check-in, and a fact is entered data, such as a roll
 // call. A time correction withdraws a misdated record, and decides its check-in again at the right time.
 
-// Shifts returns the proposed and running time corrections, oldest first.
-func (r *ReadTx) Shifts() ([]attendance.Shift, error) {
-	return readList(r, bucketShifts, (*attendance.Shift).Fields)
+// TimeCorrections returns the proposed and running time corrections, oldest first.
+func (r *ReadTx) TimeCorrections() ([]attendance.TimeCorrection, error) {
+	return readList(r, bucketTimeCorrections, (*attendance.TimeCorrection).Fields)
 }
 
-// PutShifts replaces all stored time corrections.
-func (t *Tx) PutShifts(all []attendance.Shift) error {
-	return putList(t, bucketShifts, all, attendance.MaxShifts, (*attendance.Shift).Fields)
+// PutTimeCorrections replaces all stored time corrections.
+func (t *Tx) PutTimeCorrections(all []attendance.TimeCorrection) error {
+	return putList(t, bucketTimeCorrections, all, attendance.MaxTimeCorrections, (*attendance.TimeCorrection).Fields)
 }
 
 // ClockRuns returns the most recent clock runs, oldest first.
@@ -100,7 +100,7 @@ func (r *ReadTx) firstEvent(from uint64, matches func(attendance.Event) bool) (s
 }
 
 // Shifted yields the events that the time correction s would affect, in order. Iteration stops after an error.
-func (r *ReadTx) Shifted(s attendance.Shift) iter.Seq2[attendance.Event, error] {
+func (r *ReadTx) Shifted(s attendance.TimeCorrection) iter.Seq2[attendance.Event, error] {
 	return func(yield func(attendance.Event, error) bool) {
 		for seq := max(s.First, r.meta.FirstSeq); seq <= min(s.Last, r.meta.Seq) && s.From < s.Until; seq++ {
 			e, shifted, err := r.shiftedFor(s, seq)
@@ -120,7 +120,7 @@ func (r *ReadTx) Shifted(s attendance.Shift) iter.Seq2[attendance.Event, error] 
 //
 //   - seq opened a review, and the later event resolved it;
 //   - the check-in was decided again at the same time, because a time correction or a copy withdrew its record.
-func (r *ReadTx) shiftedFor(s attendance.Shift, seq uint64) (_ attendance.Event, isShifted bool, _ error) {
+func (r *ReadTx) shiftedFor(s attendance.TimeCorrection, seq uint64) (_ attendance.Event, isShifted bool, _ error) {
 	e, err := r.Event(seq)
 	if err != nil {
 		return e, false, err
@@ -158,19 +158,20 @@ func tapTime(e attendance.Event) attendance.Millis {
 }
 
 // FirstShifted returns the first event that the time correction s would affect. ok is false if there is none.
-func (r *ReadTx) FirstShifted(s attendance.Shift) (_ attendance.Event, ok bool, _ error) {
+func (r *ReadTx) FirstShifted(s attendance.TimeCorrection) (_ attendance.Event, ok bool, _ error) {
 	for e, err := range r.Shifted(s) {
 		return e, err == nil, err
 	}
 	return attendance.Event{}, false, nil
 }
 
-// Covers reports whether s covers e; see [attendance.Shift.Covers]. The time of receipt cannot confirm a device's time
-// if the clock was stepped between the corrected interval and the receipt, because the two have different errors.
+// Covers reports whether s covers e; see [attendance.TimeCorrection.Covers]. The time of receipt cannot confirm a
+// device's time if the clock was stepped between the corrected interval and the receipt, because the two have different
+// errors.
 //
 // For example, at 06:30 a clock that is an hour fast is set ahead by another hour. A kiosk dates one more scan 07:30,
 // and the server receives it at 08:30. The scan must move back by an hour, although 08:30 less an hour is its time.
-func (r *ReadTx) Covers(s attendance.Shift, e attendance.Event) (bool, error) {
+func (r *ReadTx) Covers(s attendance.TimeCorrection, e attendance.Event) (bool, error) {
 	if s.Covers(e) {
 		return true, nil
 	}
@@ -195,7 +196,7 @@ func (r *ReadTx) Covers(s attendance.Shift, e attendance.Event) (bool, error) {
 // isShifted reports whether s would change e. s must cover e, and e must be one of these: a check-in that counts or
 // awaits a review, a fact that was entered for "today", or a change of an account or a membership that took effect
 // "today".
-func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error) {
+func (r *ReadTx) isShifted(s attendance.TimeCorrection, e attendance.Event) (bool, error) {
 	if _, replaced := r.ResolvedBy(e.Seq); replaced || r.IsUndone(e.Seq) {
 		return false, nil
 	}

@@ -34,8 +34,8 @@ type Turnouts struct {
 
 	registers map[attendance.DayRange]*Register    // loaders of people's data, by range
 	members   map[during][]uint64                  // by group
-	entered   map[during]attendance.JudgeInput     // schedules by user; see ownTurnouts
-	judged    map[uint64]judgedUser                // the users of the last call of Letters
+	entered   map[during]attendance.EvalInput      // schedules by user; see ownTurnouts
+	evaluated map[uint64]evaluatedUser             // the users of the last call of Letters
 	counted   map[during]attendance.Turnouts       // results of Of
 	inAny     map[attendance.Day]bool              // results of workedInAnyClass
 	closings  map[during]attendance.Closing        // last signed report, by group and month; zero for an open month
@@ -44,16 +44,16 @@ type Turnouts struct {
 	waiting   map[uint64][]attendance.Tap          // by user; see IsWaitingFor; nil until they are read
 }
 
-// Judged contains a user, the user's attendance code for each day of a range, and the data they were computed from.
-type Judged struct {
-	User    attendance.User
-	Facts   attendance.JudgeInput
-	Letters []attendance.Letters
+// UserCodes contains a user, the user's attendance code for each day of a range, and the data they were computed from.
+type UserCodes struct {
+	User  attendance.User
+	Facts attendance.EvalInput
+	Codes []attendance.DayCodes
 }
 
-// judgedUser contains what the turnouts need about a user whose attendance codes were computed for the whole period.
-type judgedUser struct {
-	facts *attendance.JudgeInput
+// evaluatedUser contains what the turnouts need about a user whose attendance codes were computed for the whole period.
+type evaluatedUser struct {
+	facts *attendance.EvalInput
 	own   []attendance.OwnTurnouts
 }
 
@@ -67,17 +67,19 @@ type during struct {
 func (r *ReadTx) Turnouts(p attendance.DayRange, asOf attendance.Millis) *Turnouts {
 	return &Turnouts{
 		tx: r, period: p, asOf: asOf, registers: make(map[attendance.DayRange]*Register),
-		members: make(map[during][]uint64), entered: make(map[during]attendance.JudgeInput),
+		members: make(map[during][]uint64), entered: make(map[during]attendance.EvalInput),
 		counted: make(map[during]attendance.Turnouts), inAny: make(map[attendance.Day]bool),
 		closings: make(map[during]attendance.Closing), outages: make(map[attendance.Day][]attendance.Fact),
 		equipped: make(map[uint64]attendance.Millis),
 	}
 }
 
-// Judge computes a person's attendance on a day like [attendance.Judge], and replaces Absent by Unknown where
+// Evaluate computes a person's attendance on a day like [attendance.Evaluate], and replaces Absent by Unknown where
 // [Turnouts.IsUnknown] says so. The day may be outside t's range.
-func (t *Turnouts) Judge(u attendance.User, f attendance.JudgeInput, day attendance.Day) (attendance.Verdict, error) {
-	v := attendance.Judge(f, day, t.asOf)
+func (t *Turnouts) Evaluate(
+	u attendance.User, f attendance.EvalInput, day attendance.Day,
+) (attendance.DayResult, error) {
+	v := attendance.Evaluate(f, day, t.asOf)
 	for i, m := range v.Marks {
 		if m.Code != attendance.Absent {
 			continue
@@ -94,25 +96,25 @@ func (t *Turnouts) Judge(u attendance.User, f attendance.JudgeInput, day attenda
 	return v, nil
 }
 
-// Letters computes the users' attendance codes for each day in t's range, as [Turnouts.Judge] does. The ids must be
-// ascending. The data is read with [Register.LettersOnly]. If users consists of whole classes, each user is evaluated
+// Codes computes the users' attendance codes for each day in t's range, as [Turnouts.Evaluate] does. The ids must be
+// ascending. The data is read with [Register.CodesOnly]. If users consists of whole classes, each user is evaluated
 // only once.
-func (t *Turnouts) Letters(users []uint64) ([]Judged, error) {
+func (t *Turnouts) Codes(users []uint64) ([]UserCodes, error) {
 	register, err := t.register(t.period)
 	if err != nil {
 		return nil, err
 	}
 	register.Prefetch(users)
 
-	all := make([]Judged, len(users))
-	t.judged = make(map[uint64]judgedUser, len(users))
+	all := make([]UserCodes, len(users))
+	t.evaluated = make(map[uint64]evaluatedUser, len(users))
 	for i, id := range users {
 		j := &all[i]
 		if j.User, j.Facts, err = register.Read(id); err != nil {
 			return nil, err
 		}
-		letters, own := attendance.JudgeDays(j.Facts, t.period, t.asOf)
-		j.Letters, t.judged[id] = letters, judgedUser{&j.Facts, own}
+		codes, own := attendance.EvaluateDays(j.Facts, t.period, t.asOf)
+		j.Codes, t.evaluated[id] = codes, evaluatedUser{&j.Facts, own}
 	}
 
 	for i := range all {
@@ -124,9 +126,9 @@ func (t *Turnouts) Letters(users []uint64) ([]Judged, error) {
 }
 
 // markUnknown replaces Absent by Unknown in j.Letters wherever IsUnknown reports true.
-func (t *Turnouts) markUnknown(j *Judged) error {
-	for i, letters := range j.Letters {
-		for session, code := range letters {
+func (t *Turnouts) markUnknown(j *UserCodes) error {
+	for i, codes := range j.Codes {
+		for session, code := range codes {
 			if code != attendance.Absent {
 				continue
 			}
@@ -136,7 +138,7 @@ func (t *Turnouts) markUnknown(j *Judged) error {
 				return err
 			}
 			if unknown {
-				j.Letters[i][session] = attendance.Unknown
+				j.Codes[i][session] = attendance.Unknown
 			}
 		}
 	}
@@ -250,7 +252,7 @@ func (t *Turnouts) workedInAnyClass(day attendance.Day) (bool, error) {
 
 // IsWaitingFor reports whether one of a user's check-ins for a session awaits a review. It considers check-ins from
 // midnight, or from the session's opening if that is earlier, until the session's end. It ignores claims (check-ins
-// from offline phones), which are part of the user's [attendance.JudgeInput].
+// from offline phones), which are part of the user's [attendance.EvalInput].
 func (t *Turnouts) IsWaitingFor(user uint64, s attendance.DatedSession) (bool, error) {
 	if t.waiting == nil {
 		waiting, err := t.tx.waitingCheckIns(0)
@@ -334,7 +336,7 @@ func (t *Turnouts) membersDuring(group uint64, days attendance.DayRange) (_ []ui
 // ownTurnouts returns a user's contribution to a group's turnouts on a day. It caches the user's schedule for t's whole
 // range, because the same classmates are counted for each of its days.
 func (t *Turnouts) ownTurnouts(user, group uint64, day attendance.Day) (none attendance.OwnTurnouts, _ error) {
-	if j, ok := t.judged[user]; ok && t.period.Has(day) {
+	if j, ok := t.evaluated[user]; ok && t.period.Has(day) {
 		if !j.facts.InAny(day, group) {
 			return none, nil
 		}
@@ -351,7 +353,7 @@ func (t *Turnouts) ownTurnouts(user, group uint64, day attendance.Day) (none att
 		if f, err = register.Schedule(user); err != nil {
 			return none, err
 		}
-		f.Entered = slices.DeleteFunc(f.Entered, attendance.Fact.IsAboutLetters) // Drop leave notes and corrections.
+		f.Entered = slices.DeleteFunc(f.Entered, attendance.Fact.IsAboutCodes) // Drop leave notes and corrections.
 		t.entered[key] = f
 	}
 	if !f.InAny(day, group) {
@@ -383,7 +385,7 @@ func (t *Turnouts) register(days attendance.DayRange) (*Register, error) {
 	if err != nil {
 		return nil, err
 	}
-	g.LettersOnly = true
+	g.CodesOnly = true
 	t.registers[days] = g
 	return g, nil
 }

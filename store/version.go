@@ -22,8 +22,8 @@ type version struct {
 // sessions, the global session epoch and the settings of remote access. The store returns the same pointer until any of
 // that data changes.
 type Principals struct {
-	NextUser     uint64 // all user ids are lower
-	SessionEpoch uint64
+	NextUser    uint64 // all user ids are lower
+	SignInEpoch uint64
 }
 
 // versions contains the versions of the last two write transactions, the newer one first. A version is published just

@@ -9,7 +9,7 @@ type AccountPage struct {
 	// Temporary reports whether another user, such as an administrator, has set the password.
 	Temporary bool
 	Guessable bool // the password is made of the user's or the school's names
-	Sessions  []ListedSignIn
+	SignIns   []ListedSignIn
 	// Uses lists the user's sign-ins and downloads from outside the school.
 	Uses []Use
 

@@ -251,7 +251,7 @@ func adminPages() map[string]any {
 		},
 		"account": ui.AccountPage{
 			Inputs: ui.Inputs{Form: wrong}, Person: ani,
-			Sessions: []ui.ListedSignIn{{ID: "a", Device: bad, Since: at, Current: true}, {ID: "b", Since: at}},
+			SignIns: []ui.ListedSignIn{{ID: "a", Device: bad, Since: at, Current: true}, {ID: "b", Since: at}},
 		},
 		"first password": ui.AccountPage{Person: ani, Temporary: true},
 		"own password":   ui.AccountPage{Inputs: ui.Inputs{Form: done("password_changed")}, Person: ani},

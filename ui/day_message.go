@@ -136,8 +136,8 @@ func (m DayMessage) body(details []string) string {
 	}, "\n"))
 }
 
-// chatMarks maps the characters with which WhatsApp formats a text to look-alikes. WhatsApp has no escape character.
-var chatMarks = map[rune]rune{'*': '∗', '_': 'ˍ', '~': '∼', '`': 'ʼ'}
+// lookAlikes maps the characters with which WhatsApp formats a text to look-alikes. WhatsApp has no escape character.
+var lookAlikes = map[rune]rune{'*': '∗', '_': 'ˍ', '~': '∼', '`': 'ʼ'}
 
 // asPlainChat returns a text in which no name can add formatting or a line. A mark within a word, as in X_IPA_1,
 // formats nothing, and stays.
@@ -147,7 +147,7 @@ func asPlainChat(text string) string {
 
 	var plain strings.Builder
 	for i, r := range runes {
-		if lookAlike, isMark := chatMarks[r]; isMark && (!isInWord(i-1) || !isInWord(i+1)) {
+		if lookAlike, isSpecial := lookAlikes[r]; isSpecial && (!isInWord(i-1) || !isInWord(i+1)) {
 			r = lookAlike
 		} else if unicode.In(r, unicode.Zl, unicode.Zp) { // Names from earlier releases may contain these separators.
 			r = ' '

@@ -169,7 +169,7 @@ func deskPages() map[string]any {
 		"stand-in": ui.StandIn{
 			Inputs: inputs, Class: bad, Away: bad, Kind: "sick", Note: 1, Approves: true, Named: duties,
 			Candidates: []ui.Candidate{
-				{Choice: ui.Choice{ID: 1, Name: bad}, Letter: "present", Classes: []string{bad}},
+				{Choice: ui.Choice{ID: 1, Name: bad}, Code: "present", Classes: []string{bad}},
 			},
 			Others: []ui.Candidate{{Choice: ui.Choice{ID: 2, Name: bad}, IsAwaited: true, Covered: []string{bad}}},
 		},

@@ -33,7 +33,7 @@ type Timesheets struct {
 
 	// Previous and Next are the URLs of the adjacent periods. All leads to the sheet of each person, and Letters to the
 	// department's report of attendance codes. Each may be "".
-	Previous, Next, All, Letters string
+	Previous, Next, All, Codes string
 }
 
 // AdjustFrame implements [FramedPage].

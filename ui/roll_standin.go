@@ -39,8 +39,8 @@ func (s StandIn) IsOtherPicked() bool {
 // Candidate is a teacher who could stand in.
 type Candidate struct {
 	Choice
-	// Letter is the teacher's attendance code: present, sick, excused or on_duty. It is "" if nothing is known.
-	Letter string
+	// Code is the teacher's attendance code: present, sick, excused or on_duty. It is "" if nothing is known.
+	Code string
 	// IsThere reports whether the teacher has come, on time or late.
 	IsThere bool
 	// IsAwaited reports whether the day is today, and the teacher has not been seen yet.

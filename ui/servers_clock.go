@@ -18,9 +18,9 @@ type ClockPage struct {
 	Servers []ServerClock
 	// Given is a time that the user has entered, and must confirm because it is far from Now.
 	Given  time.Time
-	Offers []ShiftOffer
+	Offers []TimeCorrectionOffer
 	// Previews contains the effect of each of Offers, by its ID.
-	Previews map[string]*ShiftPreview
+	Previews map[string]*TimeCorrectionPreview
 	// Running reports whether a time correction is being applied.
 	Running bool
 }
@@ -40,9 +40,9 @@ func (p ClockPage) DaysOff() int {
 	return int(p.Given.Sub(p.Now).Abs().Round(day) / day)
 }
 
-// ShiftOffer is a proposed time correction. It describes the data that a wrong clock may have dated. For example,
-// check-ins are dated from 13:45 on (Earliest), but the first was probably made at 06:45 (Really).
-type ShiftOffer struct {
+// TimeCorrectionOffer is a proposed time correction. It describes the data that a wrong clock may have dated. For
+// example, check-ins are dated from 13:45 on (Earliest), but the first was probably made at 06:45 (Really).
+type TimeCorrectionOffer struct {
 	ID string
 	// CheckIns counts the check-ins that the correction would move. Changes counts the notes, corrections and changes
 	// of class lists that move, too.
@@ -57,8 +57,8 @@ type ShiftOffer struct {
 	IsUnknown     bool // there is no suggestion, so Really is Earliest
 }
 
-// ShiftPreview counts the attendance codes that accepting a proposed correction would change.
-type ShiftPreview struct {
+// TimeCorrectionPreview counts the attendance codes that accepting a proposed correction would change.
+type TimeCorrectionPreview struct {
 	Really    time.Time // the time for which they were counted
 	Total     int
 	Changes   []CodeChange
@@ -72,7 +72,7 @@ type CodeChange struct {
 }
 
 // Really returns the field in which the administrator enters the true time for a proposed correction.
-func (p ClockPage) Really(o ShiftOffer) Input {
+func (p ClockPage) Really(o TimeCorrectionOffer) Input {
 	in := p.Input("really", "datetime-local")
 	if p.Values.Get("offer") != o.ID {
 		in.Value, in.Wrong = o.Really.Format(MomentLayout), ""

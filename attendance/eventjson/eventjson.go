@@ -54,15 +54,15 @@ func UserID(e attendance.Event) uint64 {
 		return d.UserID
 	case attendance.UserChange:
 		return d.User.ID
-	case attendance.SessionsChange:
+	case attendance.SignInsChange:
 		return d.UserID
-	case attendance.SessionEnd:
+	case attendance.SignInEnd:
 		return d.UserID
 	case attendance.Fact:
 		return d.Subject()
 	case attendance.Refusal:
 		switch d.Op {
-		case attendance.OpPutUser, attendance.OpDeactivateUser, attendance.OpSetPassword, attendance.OpBumpSessionEpoch,
+		case attendance.OpPutUser, attendance.OpDeactivateUser, attendance.OpSetPassword, attendance.OpBumpSignInEpoch,
 			attendance.OpEraseUser, attendance.OpRemoveUser:
 			return d.Subject
 		}
@@ -90,14 +90,14 @@ func (w *writer) detail(e attendance.Event) {
 		w.checkIn(d)
 	case attendance.UserChange:
 		w.user(d.User.Masked()) // A reader could check in with the full card number or PIN.
-	case attendance.SessionsChange:
+	case attendance.SignInsChange:
 		if d.UserID == 0 {
 			w.null("user_id") // all users
 		} else {
 			w.uint("user_id", d.UserID)
 		}
 		w.uint("epoch", d.Epoch)
-	case attendance.SessionEnd:
+	case attendance.SignInEnd:
 		w.uint("user_id", d.UserID)
 		w.string("session_id", d.ID.String())
 	case attendance.GroupChange:

@@ -43,7 +43,8 @@ func examples() (out []attendance.Event) {
 	oldest := plain
 	oldest.Claim, oldest.Location, oldest.Reason = -attendance.MaxMillis, attendance.Location{}, attendance.TooOld
 	user := attendance.User{
-		ID: 7, Name: "Siti Nurhaliza", Email: "Siti@sekolah.id", Role: attendance.Teacher, Active: true, SessionEpoch: 3, CreatedAt: 11, UpdatedAt: 12,
+		ID: 7, Name: "Siti Nurhaliza", Email: "Siti@sekolah.id", Role: attendance.Teacher, Active: true,
+		SignInEpoch: 3, CreatedAt: 11, UpdatedAt: 12,
 	}
 	group := attendance.Group{ID: 4, Name: "XII IPA 1", Kind: attendance.Class, Members: 36, Teachers: 2, CreatedAt: 13, UpdatedAt: 14}
 	undone := attendance.UndoStep{Act: 40, Kind: attendance.ImportAct, Reason: "salah", Stayed: 1}
@@ -59,8 +60,8 @@ func examples() (out []attendance.Event) {
 			attendance.UserChange{User: attendance.User{ID: 8, Role: attendance.Student, Sex: attendance.Male, NIS: "1", Card: "0000000002"}},
 		},
 		attendance.UserDeactivated: {attendance.UserChange{User: attendance.User{ID: 9, Role: attendance.Student}}},
-		attendance.PasswordSet:     {attendance.SessionsChange{UserID: 7, Epoch: 4}},
-		attendance.SessionsEnded:   {attendance.SessionsChange{Epoch: 5}},
+		attendance.PasswordSet:     {attendance.SignInsChange{UserID: 7, Epoch: 4}},
+		attendance.SignInsEnded:    {attendance.SignInsChange{Epoch: 5}},
 		attendance.GroupCreated: {attendance.GroupChange{
 			Group: group, AddedMembers: []uint64{1, 300}, RemovedMembers: []uint64{2}, AddedTeachers: []uint64{3}, RemovedTeachers: []uint64{4, 5, 6},
 		}},
@@ -79,7 +80,7 @@ func examples() (out []attendance.Event) {
 		},
 		attendance.Promoted:   {attendance.Promotion{From: 4, To: 5, On: 20647, Users: []uint64{7, 8}}},
 		attendance.UserErased: {attendance.UserChange{User: attendance.User{ID: 7, Role: attendance.Student}.Erase(20)}},
-		attendance.SignedOut:  {attendance.SessionEnd{UserID: 7, ID: 0xab}},
+		attendance.SignedOut:  {attendance.SignInEnd{UserID: 7, ID: 0xab}},
 		attendance.FactCreated: facts(
 			attendance.Schedule{Name: "Pagi", Versions: []attendance.Version{{Since: 20647, Week: attendance.Week{{attendance.NewHours(1080, 1860)}}}}},
 			attendance.Assignment{ScheduleID: 1, GroupID: 4, DayRange: attendance.Day(20647).Only()},

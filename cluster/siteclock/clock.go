@@ -11,7 +11,7 @@ import (
 )
 
 // A school's server may have a wrong system clock, for example after a flat battery. All nodes therefore use one
-// cluster time, which each node keeps as an offset from its system clock. This file holds that offset, and judge.go
+// cluster time, which each node keeps as an offset from its system clock. This file holds that offset, and evaluate.go
 // adjusts it.
 //
 // Three terms recur. The replicated clock is the latest timestamp that a leader has written to the log. A step is a
@@ -44,7 +44,7 @@ type state struct {
 
 	machines map[string]anchor // each voter's system clock, by ID; see recordMachines
 	disputed bool              // see Status
-	latest   attendance.Millis // the latest time of the current run at any adjustment; see suggestedShift
+	latest   attendance.Millis // the latest time of the current run at any adjustment; see suggestedTimeCorrection
 }
 
 // anchor records the offset between the cluster time and the system clock, at one reading of that clock. If the system
@@ -198,15 +198,15 @@ func (c *Clock) Status() Status {
 	s, reading := c.state.Load(), c.machine.Now()
 	v := s.View
 	v.Time = attendance.MillisOf(c.timeBy(s.anchor, reading))
-	jumped := s.ahead || slices.ContainsFunc(s.steps, func(step Step) bool { return step.Shift.By != 0 })
+	jumped := s.ahead || slices.ContainsFunc(s.steps, func(step Step) bool { return step.TimeCorrection.By != 0 })
 	return Status{v, attendance.MillisOf(reading), v.Doubt != "" || s.ahead || len(s.steps) > 0, jumped, s.disputed}
 }
 
 // Step is a clock event that the leader must write to the log: a startup, a jump of the time, or the first confirmation
 // of the time.
 type Step struct {
-	Shift attendance.Shift    // proposed time correction for the run that ends; the leader sets its last event
-	Next  attendance.ClockRun // the run that begins; for a confirmation, only Checked is set
+	TimeCorrection attendance.TimeCorrection // proposed for the run that ends; the leader sets its last event
+	Next           attendance.ClockRun       // the run that begins; for a confirmation, only Checked is set
 }
 
 // NextStep returns the oldest step that the leader has yet to store.

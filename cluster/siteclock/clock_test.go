@@ -49,8 +49,8 @@ type node struct {
 func start(t *testing.T, shows attendance.Millis, others ...Reading) *node {
 	pc := &machine{origin: time.Now(), shows: shows}
 	n := &node{New(pc, func() bool { return pc.synchronized }), t, pc, evening, 1 + len(others)}
-	n.Judge(Evidence{Stored: evening, History: 1}) // before it knows the others
-	n.judge(others...)
+	n.Evaluate(Evidence{Stored: evening, History: 1}) // before it knows the others
+	n.evaluate(others...)
 	return n
 }
 
@@ -64,10 +64,10 @@ func voters(readings ...Reading) (all []Voter) {
 	return all
 }
 
-func (n *node) judge(others ...Reading) { n.judgeVoters(voters(others...)) }
+func (n *node) evaluate(others ...Reading) { n.evaluateVoters(voters(others...)) }
 
-func (n *node) judgeVoters(others []Voter) {
-	n.Judge(Evidence{Stored: n.stored, History: 1, Others: others, Voters: n.voters, Quorum: true})
+func (n *node) evaluateVoters(others []Voter) {
+	n.Evaluate(Evidence{Stored: n.stored, History: 1, Others: others, Voters: n.voters, Quorum: true})
 }
 
 // work lets time pass, and stores an entry if the time is known.
@@ -81,7 +81,7 @@ func (n *node) work(d attendance.Millis) {
 
 func (n *node) set(to attendance.Millis) {
 	n.pc.shows = to
-	n.judge()
+	n.evaluate()
 }
 
 func (n *node) want(at attendance.Millis, doubt Doubt) {
@@ -91,12 +91,12 @@ func (n *node) want(at attendance.Millis, doubt Doubt) {
 	}
 }
 
-func (n *node) wantStep(from, by attendance.Millis, state attendance.ShiftState) {
+func (n *node) wantStep(from, by attendance.Millis, state attendance.TimeCorrectionState) {
 	n.t.Helper()
-	var step attendance.Shift
+	var step attendance.TimeCorrection
 	for next, ok := n.NextStep(); ok; next, ok = n.NextStep() {
 		n.Stored(next)
-		step = cmp.Or(step, next.Shift)
+		step = cmp.Or(step, next.TimeCorrection)
 	}
 	if step.From == step.Until {
 		step.State = 0 // It covers nothing.
@@ -154,12 +154,12 @@ func TestDoubtEndsWithACorrectionASourceOrAPerson(t *testing.T) {
 				n := start(t, wrong)
 				received := n.Now()
 				n.work(hour)
-				n.judge()
+				n.evaluate()
 				if s := n.Status(); s.Doubt == "" || s.Time != evening+hour || s.IsSettled() {
 					t.Errorf("after an hour: %+v", s)
 				}
 				end(n)
-				n.judge()
+				n.evaluate()
 				n.want(morning, "")
 				n.wantNoStep()
 				if age := n.Now().Sub(received); age != time.Hour {
@@ -174,7 +174,7 @@ func TestSystemClockChangeWaitsForTheNextEvaluation(t *testing.T) {
 	n := start(t, morning)
 	n.pc.shows = in2037
 	n.want(morning, "")
-	n.judge()
+	n.evaluate()
 	n.want(morning, Ahead)
 	n.set(morning)
 	n.want(morning, "")
@@ -185,35 +185,35 @@ func TestSleepIsNoStep(t *testing.T) {
 	n := start(t, morning)
 	n.pc.slept, n.pc.shows = time.Hour, morning+hour
 	n.want(morning+hour, "")
-	n.judge()
+	n.evaluate()
 	n.wantNoStep()
 }
 
 func TestPauseOfAMachineThatMaySleepProposesNoCorrection(t *testing.T) {
 	for _, hasSource := range []bool{false, true} {
 		n := start(t, morning)
-		judge := func() {
-			n.Judge(Evidence{Stored: n.stored, History: 1, Voters: 1, Quorum: true, Sleeps: true})
+		evaluate := func() {
+			n.Evaluate(Evidence{Stored: n.stored, History: 1, Voters: 1, Quorum: true, Sleeps: true})
 		}
 		n.work(5 * minute)
 		n.pc.shows, n.pc.synchronized = morning+50*minute, hasSource
-		judge()
+		evaluate()
 		n.want(morning+50*minute, "")
 		n.wantStep(morning, 45*minute, 0)
 
 		n.work(5 * minute)
 		n.Set(morning + 2*hour)
-		judge()
-		n.wantStep(morning+50*minute, 65*minute, attendance.ShiftOffered)
+		evaluate()
+		n.wantStep(morning+50*minute, 65*minute, attendance.TimeCorrectionOffered)
 	}
 }
 
 func TestStepsOfTheClock(t *testing.T) {
-	const offered, running = attendance.ShiftOffered, attendance.ShiftRunning
+	const offered, running = attendance.TimeCorrectionOffered, attendance.TimeCorrectionRunning
 	for name, c := range map[string]struct {
 		starts, works, by attendance.Millis
 		checked, source   bool // a source has answered before the step, and at it
-		want              attendance.ShiftState
+		want              attendance.TimeCorrectionState
 		doubt             Doubt
 	}{
 		"drift":                       {starts: morning, works: hour, by: -3 * minute},
@@ -231,7 +231,7 @@ func TestStepsOfTheClock(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			n := start(t, c.starts)
 			n.pc.synchronized = c.checked
-			n.judge()
+			n.evaluate()
 			n.work(c.works)
 			n.pc.synchronized = c.source
 			n.set(c.starts + c.works + c.by)
@@ -272,8 +272,8 @@ func TestProposedCorrectionCoversTheTimesBeforeADriftBackward(t *testing.T) {
 			for _, until := range []attendance.Millis{latest + 1, latest - 38*minute + 1} {
 				n.set(n.pc.shows - 30*minute)
 				step, _ := n.NextStep()
-				if step.Shift.Until != until || step.Shift.By != -30*minute {
-					t.Errorf("proposed %+v, want a correction by -30 minutes until %d", step.Shift, until)
+				if step.TimeCorrection.Until != until || step.TimeCorrection.By != -30*minute {
+					t.Errorf("proposed %+v, want a correction by -30 minutes until %d", step.TimeCorrection, until)
 				}
 				n.Stored(step)
 			}
@@ -284,15 +284,15 @@ func TestProposedCorrectionCoversTheTimesBeforeADriftBackward(t *testing.T) {
 func TestClockMayBeBehindUntilItIsCheckedAndAfterAStepBack(t *testing.T) {
 	n := start(t, morning)
 	n.Set(morning + day)
-	n.judge()
-	n.wantStep(morning, day, attendance.ShiftOffered)
+	n.evaluate()
+	n.wantStep(morning, day, attendance.TimeCorrectionOffered)
 	n.set(morning + 2*day)
 	n.wantStep(morning+day, day, 0)
 	n.set(morning + day)
-	n.wantStep(morning+2*day, -day, attendance.ShiftOffered)
+	n.wantStep(morning+2*day, -day, attendance.TimeCorrectionOffered)
 	for _, from := range []attendance.Millis{morning + day, morning + 2*day} {
 		n.set(from + day)
-		n.wantStep(from, day, attendance.ShiftOffered)
+		n.wantStep(from, day, attendance.TimeCorrectionOffered)
 	}
 }
 
@@ -300,7 +300,7 @@ func TestTimeOfAPersonLastsUntilTheMachineIsSet(t *testing.T) {
 	n := start(t, in2010)
 	n.Set(morning)
 	for days := range attendance.Millis(3) {
-		n.judge()
+		n.evaluate()
 		n.want(morning+days*day, "")
 		n.work(day)
 	}
@@ -311,7 +311,7 @@ func TestTimeOfAPersonLastsUntilTheMachineIsSet(t *testing.T) {
 func TestTimeOfAPersonStaysForgottenWhenTheMachineIsSetBack(t *testing.T) {
 	n := start(t, morning)
 	n.Set(morning + hour)
-	n.judge()
+	n.evaluate()
 	n.set(morning + 25*minute)
 	n.set(morning)
 	n.want(morning, "")
@@ -335,13 +335,13 @@ func TestLossOfAVoterOrOfItsSourceMovesNothing(t *testing.T) {
 			now := morning + day
 			other := Reading{Time: now + c.other}
 
-			n.Judge(Evidence{Stored: now, History: 1})
+			n.Evaluate(Evidence{Stored: now, History: 1})
 			n.want(now, "")
-			n.judge(other)
+			n.evaluate(other)
 			n.want(now, "")
-			n.judge(other, Reading{Time: now})
+			n.evaluate(other, Reading{Time: now})
 			n.want(now, "")
-			n.judge(other, Reading{now, c.lost})
+			n.evaluate(other, Reading{now, c.lost})
 			n.want(now, "")
 			n.wantNoStep()
 		})
@@ -351,14 +351,14 @@ func TestLossOfAVoterOrOfItsSourceMovesNothing(t *testing.T) {
 func TestClockThatIsBehindDoesNotEndTheDoubtByCatchingUp(t *testing.T) {
 	n := start(t, evening-3*hour)
 	n.work(4 * hour)
-	n.judge()
+	n.evaluate()
 	n.want(evening+4*hour, Behind)
 
 	n = start(t, morning)
 	n.work(day)
 	n.set(morning + day - 3*hour)
 	n.work(4 * hour)
-	n.judge()
+	n.evaluate()
 	n.want(morning+day+4*hour, Behind)
 }
 
@@ -369,9 +369,9 @@ func TestRestoreDeterminesTheTimeLikeAStart(t *testing.T) {
 	}{{in2010, evening, Behind}, {in2037, evening, Ahead}, {morning, morning, ""}} {
 		pc := &machine{origin: time.Now(), shows: c.shows}
 		n := &node{New(pc, nil), t, pc, 0, 1}
-		n.judge()
+		n.evaluate()
 		n.want(c.shows, "")
-		n.Judge(Evidence{Stored: evening, History: 2, Quorum: true})
+		n.Evaluate(Evidence{Stored: evening, History: 2, Quorum: true})
 		n.want(c.want, c.doubt)
 	}
 }
@@ -387,10 +387,10 @@ func TestNothingExpiresInTheWeekAfterALongGap(t *testing.T) {
 	} {
 		n := start(t, morning+30*day)
 		n.work(6 * day)
-		n.judge()
+		n.evaluate()
 		before := n.Status().IsSettled()
 		settle(n)
-		n.judge()
+		n.evaluate()
 		if after := n.Status().IsSettled(); before || !after {
 			t.Errorf("%s: settled before %t, after %t", name, before, after)
 		}

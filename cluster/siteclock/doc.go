@@ -7,7 +7,7 @@
 // Each node has one [Clock], which all of its components read. The Clock advances with the monotonic clock and is
 // adjusted twice a second. A follower copies the leader's time ([Clock.Follow]), once that leader has compared the
 // clocks in its term. Any other node compares the clocks of the reachable voters, selects those with the highest
-// [Trust], and uses their median ([Clock.Judge]).
+// [Trust], and uses their median ([Clock.Evaluate]).
 //
 // A clock is confirmed if a time source such as NTP synchronizes it, or if an operator has entered the time. An
 // unconfirmed clock is used only if it is plausible given the replicated clock, which is the latest timestamp that a
@@ -30,7 +30,7 @@
 // # Steps
 //
 // A step is a change of the time by more than [Tolerance]. Each startup and each step begins an [attendance.ClockRun],
-// a period of continuous time, which the leader stores. A step also proposes a time correction ([attendance.Shift]) for
-// the timestamps stored before it. For example, if an operator corrects the time from 06:00 to 07:00, the proposed
-// correction moves a check-in that was stored at 05:50 to 06:50.
+// a period of continuous time, which the leader stores. A step also proposes a time correction
+// ([attendance.TimeCorrection]) for the timestamps stored before it. For example, if an operator corrects the time from
+// 06:00 to 07:00, the proposed correction moves a check-in that was stored at 05:50 to 06:50.
 package siteclock

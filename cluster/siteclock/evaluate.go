@@ -16,8 +16,8 @@ import (
 //   - A clock is confirmed (or checked) if a time source such as NTP synchronizes it, or an operator has entered it.
 //   - A step is a change of the cluster time by more than Tolerance.
 //   - A run is the period of continuous time since the last startup or step.
-//   - A time correction (attendance.Shift) moves the events that a wrong clock has dated. After a step from 06:00 to
-//     07:00, it moves a check-in from 05:50 to 06:50.
+//   - A time correction (attendance.TimeCorrection) moves the events that a wrong clock has dated. After a step from
+//     06:00 to 07:00, it moves a check-in from 05:50 to 06:50.
 //
 // In the functions below, reading is the system clock, and now is the cluster time before the adjustment.
 
@@ -37,7 +37,7 @@ const (
 	hour        = attendance.HourMillis
 	year        = 360 * attendance.DayMillis // a little less than the error of a clock with the wrong year
 	maxStepBack = 2 * hour                   // the most by which a clock can plausibly have been ahead
-	youngFor    = 12 * hour                  // a run is young up to this age; see suggestedShift
+	youngFor    = 12 * hour                  // a run is young up to this age; see suggestedTimeCorrection
 	longGap     = 14 * attendance.DayMillis  // a longer unconfirmed gap suspends data expiry; see SettleFor
 	slack       = attendance.Millis(500)     // smaller differences are ignored; see moveTo
 )
@@ -132,7 +132,7 @@ func (c *Clock) IsPlausible(e Evidence) bool {
 }
 
 // Follow adopts another node's view of the time, including any [Doubt]. If the voters' clocks are consistent with that
-// time, Follow also records them as [Clock.Judge] does, because this node may become the next leader.
+// time, Follow also records them as [Clock.Evaluate] does, because this node may become the next leader.
 func (c *Clock) Follow(other View, e Evidence) {
 	readings := append(slices.Clone(e.Others), c.self())
 	c.change(func(s *state, reading time.Time, now attendance.Millis) {
@@ -147,13 +147,13 @@ func (c *Clock) Follow(other View, e Evidence) {
 	})
 }
 
-// Judge computes the cluster time as the median of the most trusted plausible clocks. If they do not determine a time,
-// it sets [View.Doubt]. For example, unconfirmed clocks at 07:00, 07:01 and 14:00 yield 07:01, but the first and the
-// last alone yield [Split] at startup.
+// Evaluate computes the cluster time as the median of the most trusted plausible clocks. If they do not determine a
+// time, it sets [View.Doubt]. For example, unconfirmed clocks at 07:00, 07:01 and 14:00 yield 07:01, but the first and
+// the last alone yield [Split] at startup.
 //
 // Without a quorum, a previously agreed time keeps running unchanged. A [Split] also remains unless a clock is
 // confirmed, because the clocks that disagreed may be the absent ones.
-func (c *Clock) Judge(e Evidence) {
+func (c *Clock) Evaluate(e Evidence) {
 	readings := append(slices.Clone(e.Others), c.self())
 	c.change(func(s *state, reading time.Time, now attendance.Millis) {
 		// This node sees the stored data for the first time, or a restore has replaced the data. A new run begins.
@@ -375,7 +375,10 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 	case by.Abs() <= Tolerance: // Drift. The run continues, and its beginning follows a backward change.
 		s.Began += min(by, 0)
 	default: // A step. Floor carries over, because a clock is often set twice: first its date, then its time.
-		step = Step{s.suggestedShift(now, by, trust, e), attendance.ClockRun{Began: to, After: now, Checked: isChecked}}
+		step = Step{
+			s.suggestedTimeCorrection(now, by, trust, e),
+			attendance.ClockRun{Began: to, After: now, Checked: isChecked},
+		}
 		floor, mayLag := min(to, e.Stored, s.earliestTime(now)), by < 0 || s.MayLag && !isChecked
 		s.CurrentRun = CurrentRun{Began: to, Floor: floor, First: e.Seq + 1, MayLag: mayLag}
 	}
@@ -396,7 +399,7 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 	}
 }
 
-// suggestedShift returns the time correction for the current run after a step of the amount by. Usually an
+// suggestedTimeCorrection returns the time correction for the current run after a step of the amount by. Usually an
 // administrator must accept the correction. A correction whose Until equals its From moves nothing. There are these
 // special cases, in order:
 //
@@ -408,18 +411,18 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 //
 // The correction ends at the latest time of the run, which is later than now after a small backward change. For
 // example, a clock is set from 08:05 to 08:00, and then to 07:00. The check-in of 08:04 must move, too.
-func (s *state) suggestedShift(now, by attendance.Millis, trust Trust, e Evidence) attendance.Shift {
-	shift := attendance.Shift{First: s.First, By: by, State: attendance.ShiftOffered}
-	shift.From, shift.Until = s.Began, max(now, s.latest)+1
+func (s *state) suggestedTimeCorrection(now, by attendance.Millis, trust Trust, e Evidence) attendance.TimeCorrection {
+	correction := attendance.TimeCorrection{First: s.First, By: by, State: attendance.TimeCorrectionOffered}
+	correction.From, correction.Until = s.Began, max(now, s.latest)+1
 	switch {
 	case e.Sleeps && by > 0 && trust != ByPerson:
-		shift.Until = shift.From
+		correction.Until = correction.From
 	case !s.Checked && now-s.Began < youngFor && trust == BySource:
-		shift.State = attendance.ShiftRunning
+		correction.State = attendance.TimeCorrectionRunning
 	case trust == ByMachine && by > 0 && !s.MayLag:
-		shift.Until = shift.From
+		correction.Until = correction.From
 	case s.Trust == BySource: // The source has confirmed the time within the last hour.
-		shift.From = max(s.Began, now-hour)
+		correction.From = max(s.Began, now-hour)
 	}
-	return shift
+	return correction
 }

@@ -28,7 +28,7 @@ func startConfirmed(t *testing.T, voters int, trust Trust) *node {
 	if trust == ByPerson {
 		n.Set(evening)
 	}
-	n.judge(others...)
+	n.evaluate(others...)
 	return n
 }
 
@@ -44,7 +44,7 @@ func (n *node) followView(v View, others ...Reading) {
 func (n *node) successor(shows attendance.Millis, others ...Reading) *node {
 	pc := &machine{origin: time.Now(), shows: shows}
 	next := &node{New(pc, nil), n.t, pc, n.stored, n.voters}
-	next.Judge(Evidence{Stored: n.stored, History: 1})
+	next.Evaluate(Evidence{Stored: n.stored, History: 1})
 	next.followView(n.Status().View, others...)
 	return next
 }
@@ -78,7 +78,7 @@ func TestOnlyRespondingVotersDecideAfterAPause(t *testing.T) {
 			t.Run(fmt.Sprint(name, " with trust ", trust), func(t *testing.T) {
 				n := startConfirmed(t, c.voters, trust)
 				n.pc.shows, n.pc.synchronized = morning, false
-				n.judge(c.others...)
+				n.evaluate(c.others...)
 				n.want(c.want, c.doubt)
 			})
 		}
@@ -88,12 +88,12 @@ func TestOnlyRespondingVotersDecideAfterAPause(t *testing.T) {
 func TestTimeIsDisputedUntilTheSecondSurvivorIsSet(t *testing.T) {
 	for _, trust := range []Trust{ByMachine, BySource, ByPerson} {
 		n := startConfirmed(t, 3, trust)
-		n.judge(clocks(morning)...)
+		n.evaluate(clocks(morning)...)
 		n.want(evening, "")
 		before := n.Status().Disputed
 
 		n.pc.shows, n.pc.synchronized = morning, false
-		n.judge(clocks(morning)...)
+		n.evaluate(clocks(morning)...)
 		n.want(morning, "")
 		if after := n.Status().Disputed; !before || after {
 			t.Errorf("trust %d: disputed before %t, after %t", trust, before, after)
@@ -106,10 +106,10 @@ func TestOutvotedClocksDoNotWinWhenVotersDie(t *testing.T) {
 	n := start(t, morning, clocks(morning, morning, morning, morning)...)
 	n.follow(morning, clocks(morning, morning, wrong, wrong)...)
 	for range 2 {
-		n.judge(clocks(absent, absent, wrong, wrong)...)
+		n.evaluate(clocks(absent, absent, wrong, wrong)...)
 		n.wantDisputed(morning)
 	}
-	n.judge(clocks(morning, absent, wrong, wrong)...)
+	n.evaluate(clocks(morning, absent, wrong, wrong)...)
 	n.want(morning, "")
 	n.wantNoStep()
 }
@@ -121,14 +121,14 @@ func TestSuccessorMakesTheStepThatItsLeaderHasMissed(t *testing.T) {
 	if !n.Status().Disputed {
 		t.Error("the leader's time is undisputed, although no clock shows it")
 	}
-	n.judge(clocks(morning)...)
+	n.evaluate(clocks(morning)...)
 	n.want(morning, "")
 }
 
 func TestUnconfirmedCopiedTimeYieldsToTheClocks(t *testing.T) {
 	for _, others := range [][]Reading{clocks(morning), clocks(evening, morning)} {
 		n := startConfirmed(t, 3, ByMachine).successor(morning, others...)
-		n.judge(others...)
+		n.evaluate(others...)
 		n.want(morning, "")
 	}
 }
@@ -137,9 +137,9 @@ func TestPausedVoterWithholdsItsTimeUntilAQuorumVotes(t *testing.T) {
 	for _, trust := range []Trust{ByMachine, BySource, ByPerson} {
 		n := startConfirmed(t, 3, trust)
 		n.pc.shows, n.pc.synchronized = morning, false
-		n.Judge(Evidence{Stored: evening, History: 1})
+		n.Evaluate(Evidence{Stored: evening, History: 1})
 		before := n.WasSet()
-		n.judge(clocks(morning, morning)...)
+		n.evaluate(clocks(morning, morning)...)
 		n.want(morning, "")
 		if after := n.WasSet(); !before || after {
 			t.Errorf("trust %d: withheld before %t, after %t", trust, before, after)
@@ -155,7 +155,7 @@ func TestReturnOfAWrongClockMovesNothing(t *testing.T) {
 			clocks(morning, third), clocks(morning), clocks(morning, wrong), clocks(absent, wrong),
 		} {
 			for _, leader := range []*node{n, n.successor(wrong, others...)} {
-				leader.judge(others...)
+				leader.evaluate(others...)
 				leader.wantDisputed(morning)
 				leader.wantNoStep()
 			}
@@ -167,40 +167,40 @@ func TestTimeOfAPersonSurvivesRestartsInTurn(t *testing.T) {
 	const now, wrong = morning + 2*day, morning + 2*day + 7*hour
 	n := start(t, morning+7*hour, clocks(morning+7*hour, morning+7*hour)...)
 	n.Set(morning)
-	n.judge(clocks(morning + 7*hour)...)
+	n.evaluate(clocks(morning + 7*hour)...)
 	n.work(2 * day)
 	for _, shown := range [][]Reading{clocks(now, now), clocks(wrong, now), clocks(wrong), clocks(wrong, wrong)} {
 		others := voters(shown...)
 		for i := range others {
 			others[i].Machine = wrong
 		}
-		n.judgeVoters(others)
+		n.evaluateVoters(others)
 		n.want(now, "")
 	}
 
 	n = n.successor(wrong, clocks(wrong, wrong)...)
-	n.judge(clocks(wrong, wrong)...)
+	n.evaluate(clocks(wrong, wrong)...)
 	n.wantDisputed(now)
 }
 
 func TestSettingOneClockDoesNotLetOtherWrongClocksWin(t *testing.T) {
 	const wrong = morning + 7*hour
 	n := start(t, wrong, Reading{morning, BySource}, Reading{Time: wrong})
-	n.judge(clocks(in2010, wrong)...)
+	n.evaluate(clocks(in2010, wrong)...)
 	n.wantDisputed(morning)
 
 	next := n.successor(wrong, clocks(in2010, wrong)...)
-	next.judge(clocks(in2010, wrong)...)
+	next.evaluate(clocks(in2010, wrong)...)
 	next.wantDisputed(morning)
-	next.judge(clocks(morning, wrong)...)
+	next.evaluate(clocks(morning, wrong)...)
 	next.wantDisputed(morning)
 }
 
 func TestPauseOfOneWrongClockDoesNotLetTheWrongClocksWin(t *testing.T) {
 	const wrong = morning - hour
 	n := start(t, wrong, Reading{morning, BySource}, Reading{Time: wrong}, Reading{Time: wrong})
-	n.judge(clocks(absent, wrong, wrong)...)
-	n.judge(clocks(absent, wrong, wrong-20*minute)...)
+	n.evaluate(clocks(absent, wrong, wrong)...)
+	n.evaluate(clocks(absent, wrong, wrong-20*minute)...)
 	n.wantDisputed(morning)
 	n.wantNoStep()
 }
@@ -208,13 +208,13 @@ func TestPauseOfOneWrongClockDoesNotLetTheWrongClocksWin(t *testing.T) {
 func TestLossOfTheQuorumDoesNotEndASplit(t *testing.T) {
 	alone := Evidence{Stored: evening, History: 1}
 	for name, end := range map[string]func(*node){
-		"a quorum agrees":  func(n *node) { n.judge(clocks(morning)...) },
-		"a person sets it": func(n *node) { n.Set(morning); n.Judge(alone) },
-		"a source answers": func(n *node) { n.pc.synchronized = true; n.Judge(alone) },
+		"a quorum agrees":  func(n *node) { n.evaluate(clocks(morning)...) },
+		"a person sets it": func(n *node) { n.Set(morning); n.Evaluate(alone) },
+		"a source answers": func(n *node) { n.pc.synchronized = true; n.Evaluate(alone) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := start(t, morning, clocks(morning+2*hour, morning+7*hour)...)
-			n.Judge(alone)
+			n.Evaluate(alone)
 			n.want(evening, Split)
 
 			end(n)
@@ -240,16 +240,16 @@ func TestUnconfirmedTimeYieldsToAMajorityOfAllVoters(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			n := start(t, wrong)
 			n.pc.synchronized = c.confirmed
-			n.judge()
+			n.evaluate()
 			n.pc.synchronized = false
 
 			// The node meets each clock alone first, so that none counts as set later.
 			n.voters = 1 + len(c.others)
 			for _, v := range voters(c.others...) {
-				n.judgeVoters([]Voter{v})
+				n.evaluateVoters([]Voter{v})
 			}
 			n.want(wrong, "")
-			n.judge(c.others...)
+			n.evaluate(c.others...)
 			n.want(c.want, "")
 		})
 	}
@@ -270,12 +270,12 @@ func TestAgreedTimeContinuesAcrossARestoreIfItIsPlausible(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			pc := &machine{origin: time.Now(), shows: c.own}
 			n := &node{New(pc, nil), t, pc, 0, 3}
-			n.Judge(Evidence{History: 1, Others: voters(c.others, c.others), Voters: 3, Quorum: true})
+			n.Evaluate(Evidence{History: 1, Others: voters(c.others, c.others), Voters: 3, Quorum: true})
 			n.want(c.others.Time, "")
 
 			for _, back := range []int{0, 0, 1, 2} {
 				others := voters(c.others, c.others)[:back]
-				n.Judge(Evidence{
+				n.Evaluate(Evidence{
 					Stored: evening, History: 2, Others: others, Voters: 1 + back, Quorum: true,
 				})
 				n.want(morning, "")

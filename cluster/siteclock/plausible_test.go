@@ -20,7 +20,7 @@ func TestTimeThatWasAgreedWithoutDataMustFitTheDataOrBeConfirmed(t *testing.T) {
 		"a time source confirms it":  {shows: in2037, isSynchronized: true, want: true},
 	} {
 		site := New(&machine{origin: time.Now(), shows: c.shows}, func() bool { return c.isSynchronized })
-		site.Judge(Evidence{History: 1, Voters: 1, Quorum: true})
+		site.Evaluate(Evidence{History: 1, Voters: 1, Quorum: true})
 
 		if got := site.IsPlausible(Evidence{Stored: evening, Trusted: c.isTrusted}); got != c.want {
 			t.Errorf("%s: plausible is %t, want %t", name, got, c.want)

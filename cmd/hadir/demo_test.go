@@ -93,16 +93,16 @@ func TestDemoLosesNothingWhenTheLeaderIsKilled(t *testing.T) {
 
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
-	front, err := api.New(info.URL)
+	balancer, err := api.New(info.URL)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer front.HTTP.CloseIdleConnections()
-	student, err := front.SignIn(ctx, info.Accounts[39].Email, info.Accounts[39].Password)
+	defer balancer.HTTP.CloseIdleConnections()
+	student, err := balancer.SignIn(ctx, info.Accounts[39].Email, info.Accounts[39].Password)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if front, err = front.SignIn(ctx, info.Accounts[0].Email, info.Accounts[0].Password); err != nil {
+	if balancer, err = balancer.SignIn(ctx, info.Accounts[0].Email, info.Accounts[0].Password); err != nil {
 		t.Fatal(err)
 	}
 	checkIn := func(kind string) { // until it is decided
@@ -119,23 +119,23 @@ func TestDemoLosesNothingWhenTheLeaderIsKilled(t *testing.T) {
 			t.Fatalf("%s as a student: %v %v", path, a, err)
 		}
 	}
-	act(ctx, t, front, "/demo/morning/start")
+	act(ctx, t, balancer, "/demo/morning/start")
 	await(t, func() bool {
 		var morning demo.Report
-		return front.Get(ctx, "/demo/morning", &morning) == nil && morning.Accepted > 0
+		return balancer.Get(ctx, "/demo/morning", &morning) == nil && morning.Accepted > 0
 	})
 
 	killed := ""
 	await(t, func() bool {
-		view, err := front.Cluster(ctx)
+		view, err := balancer.Cluster(ctx)
 		killed = view.LeaderID
 		return err == nil && killed != ""
 	})
 	// The request goes through the node that it kills, which must still respond.
-	act(ctx, t, front, "/n/"+killed+"/api/v1/demo/"+killed+"/kill")
+	act(ctx, t, balancer, "/n/"+killed+"/api/v1/demo/"+killed+"/kill")
 	await(t, func() bool { return strings.Contains(out.String(), killed+" killed") })
 	checkIn("out")
-	act(ctx, t, front, "/api/v1/demo/"+killed+"/start")
+	act(ctx, t, balancer, "/api/v1/demo/"+killed+"/start")
 	await(t, func() bool { return strings.Contains(out.String(), killed+" started again") })
 	await(t, func() bool {
 		now, err := demo.ReadInfo(d.infoFile)
@@ -150,13 +150,13 @@ func TestDemoLosesNothingWhenTheLeaderIsKilled(t *testing.T) {
 		return false
 	})
 
-	act(ctx, t, front, "/demo/morning/stop")
+	act(ctx, t, balancer, "/demo/morning/stop")
 	await(t, func() bool { return strings.Contains(out.String(), "School morning:") })
 	if !strings.Contains(out.String(), "lost 0, doubled 0 (checked on n1, n2, n3)") {
 		t.Errorf("morning: %s", out)
 	}
 	await(t, func() bool {
-		v, err := front.Verify(ctx)
+		v, err := balancer.Verify(ctx)
 		if err == nil && verdict(v) == "different" {
 			t.Fatalf("%+v", v)
 		}

@@ -19,21 +19,21 @@ func TestFullDemoAgreesWithItsSQLCopiesAfterFaults(t *testing.T) {
 	needs.Programs(t, "redis", "redis-server")
 	d := startDemo(t, filepath.Join(t.TempDir(), "a demo"), "--full", "--history=0")
 	ctx := t.Context()
-	front, err := api.New(d.info.URL)
+	balancer, err := api.New(d.info.URL)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer front.HTTP.CloseIdleConnections()
-	if front, err = front.SignIn(ctx, d.info.Accounts[0].Email, d.info.Accounts[0].Password); err != nil {
+	defer balancer.HTTP.CloseIdleConnections()
+	if balancer, err = balancer.SignIn(ctx, d.info.Accounts[0].Email, d.info.Accounts[0].Password); err != nil {
 		t.Fatal(err)
 	}
 	var morning demo.Report
 	after := func(path string, ok func() bool) {
 		t.Helper()
-		act(ctx, t, front, path)
+		act(ctx, t, balancer, path)
 		await(t, func() bool {
 			morning = demo.Report{}
-			return front.Get(ctx, "/demo/morning", &morning) == nil && ok()
+			return balancer.Get(ctx, "/demo/morning", &morning) == nil && ok()
 		})
 	}
 	compared := func(nodes int) func() bool { return func() bool { return len(morning.Checked) == nodes } }
@@ -42,7 +42,7 @@ func TestFullDemoAgreesWithItsSQLCopiesAfterFaults(t *testing.T) {
 	for _, fault := range [][2]string{{demo.Kill, demo.Start}, {demo.Freeze, demo.Thaw}} {
 		leader := ""
 		await(t, func() bool {
-			view, err := front.Cluster(ctx)
+			view, err := balancer.Cluster(ctx)
 			if err != nil {
 				return false
 			}
@@ -55,7 +55,7 @@ func TestFullDemoAgreesWithItsSQLCopiesAfterFaults(t *testing.T) {
 		}
 		after("/demo/nodes/"+leader+"/"+fault[1], compared(3))
 	}
-	after("/demo/nodes/n1,n2/kill", func() bool { return hasSafeCopies(t, front) })
+	after("/demo/nodes/n1,n2/kill", func() bool { return hasSafeCopies(t, balancer) })
 	after("/demo/nodes/n3/kill", func() bool { return !morning.Gap.Recorded && morning.Lost == nil })
 	after("/demo/nodes/n1,n2,n3/start", compared(3))
 	after("/demo/morning/stop", func() bool { return morning.State == demo.Checked && len(morning.Checked) == 3 })
@@ -76,14 +76,14 @@ func TestFullDemoAgreesWithItsSQLCopiesAfterFaults(t *testing.T) {
 }
 
 // hasSafeCopies reports whether Redis has copies of waiting check-ins that survive a power cut.
-func hasSafeCopies(t *testing.T, front api.Client) bool {
+func hasSafeCopies(t *testing.T, balancer api.Client) bool {
 	t.Helper()
 	type node struct{ Mirror struct{ Fsync bool } }
 	var queue struct {
 		Nodes []node
 		Redis struct{ Scheduled int }
 	}
-	if front.Get(t.Context(), "/api/v1/queue", &queue) != nil {
+	if balancer.Get(t.Context(), "/api/v1/queue", &queue) != nil {
 		return false
 	}
 	isSafe := func(n node) bool { return n.Mirror.Fsync }

@@ -260,7 +260,7 @@ func (s *School) next() attendance.Body {
 	case 6:
 		return attendance.Audit{Action: "backup.taken", Subject: s.name, Note: "malam"}
 	case 7:
-		return attendance.BumpSessionEpoch{}
+		return attendance.BumpSignInEpoch{}
 	case 8:
 		return attendance.DeactivateUser{UserID: user}
 	case 9:

@@ -110,8 +110,8 @@ func faultIn(text string, reasons []reason) Fault {
 	return ""
 }
 
-// judge returns the error that a response indicates, or nil for a success.
-func (e Endpoint) judge(a answer) *Error {
+// errorOf returns the error that a response indicates, or nil for a success.
+func (e Endpoint) errorOf(a answer) *Error {
 	fault, class := a.proxyFault()
 	switch {
 	case fault != "":

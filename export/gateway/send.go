@@ -29,7 +29,7 @@ func (e Endpoint) Send(ctx context.Context, m Message) error {
 func (e Endpoint) Try(ctx context.Context, m Message) (shape string, err error) {
 	a, failure := e.post(ctx, m)
 	if failure == nil {
-		failure = e.judge(a)
+		failure = e.errorOf(a)
 	}
 
 	switch {

@@ -59,7 +59,10 @@ type Status struct {
 
 	Parked       uint64 // events that the database refused
 	ParkedEvents []ParkedEvent
-	Mark         uint64 // lagging copy of Watermark in the replicated state; later events are kept
+
+	// StoredWatermark is a lagging copy of Watermark in the replicated state. Later events are kept. Nodes exchange
+	// the status as JSON, in which the name must stay.
+	StoredWatermark uint64 `json:"Mark"`
 
 	Exported uint64 // events that this node has written since it started
 	Batches  uint64 // transactions in which it has written them

@@ -32,8 +32,8 @@ type runner struct {
 	term     uint64 // term in which begin ran
 	epoch    string // identifies the history that pos belongs to
 	pos      uint64 // every event up to this seq was delivered, skipped, or not wanted
-	marked   uint64 // value of the mark
-	markedAt time.Time
+	stored   uint64 // value of the mark
+	storedAt time.Time
 	sending  uint64        // seq of the event whose delivery has begun, and not succeeded yet; 0 for none
 	pause    time.Duration // the current backoff after failures
 	outage   logs.Outage   // ensures that each failure is logged once
@@ -73,12 +73,12 @@ func (r *runner) wait(ctx context.Context, d time.Duration) {
 
 // isSkipped reports whether the mark is ahead of pos. It leaves a read error to the next step.
 func (r *runner) isSkipped(ctx context.Context) bool {
-	var mark uint64
+	var stored uint64
 	_, err := r.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		mark = tx.Watermarks()[r.target]
+		stored = tx.Watermarks()[r.target]
 		return nil
 	})
-	return err == nil && mark > r.pos
+	return err == nil && stored > r.pos
 }
 
 // guardedStep is like step, but turns a panic into a failure of this hook. The event is then tried again.
@@ -129,7 +129,7 @@ func (r *runner) step(ctx context.Context) time.Duration {
 		}
 		r.settled(e.Seq)
 		// mark clears r.leads if the term or the history has changed.
-		if r.mark(ctx); !r.leads {
+		if r.storeWatermark(ctx); !r.leads {
 			return minPause
 		}
 	}
@@ -137,7 +137,7 @@ func (r *runner) step(ctx context.Context) time.Duration {
 	if last > r.pos {
 		r.settled(last)
 	}
-	r.mark(ctx)
+	r.storeWatermark(ctx)
 	if len(events) > 0 {
 		return 0
 	}
@@ -164,7 +164,7 @@ func (r *runner) begin(ctx context.Context, term uint64) error {
 		return nil
 	})
 	if err == nil && !known {
-		err = r.cfg.putMark(ctx, r.target, at)
+		err = r.cfg.putWatermark(ctx, r.target, at)
 	}
 	if err != nil {
 		return err
@@ -172,7 +172,7 @@ func (r *runner) begin(ctx context.Context, term uint64) error {
 
 	r.leads, r.term = true, term
 	r.pos = at
-	r.marked, r.markedAt = at, r.cfg.Clock.Now()
+	r.stored, r.storedAt = at, r.cfg.Clock.Now()
 	r.sending, r.pause = 0, 0
 	r.updateStatus(func(s *Status) { *s = Status{State: Delivering, Seq: at} })
 	return nil
@@ -188,9 +188,9 @@ func (r *runner) next(ctx context.Context) (events []attendance.Event, last uint
 		if err := r.refuseCopy(tx); err != nil {
 			return err
 		}
-		if mark := tx.Watermarks()[r.target]; mark > r.pos { // An administrator has skipped an event.
-			r.settled(mark)
-			r.marked = mark
+		if stored := tx.Watermarks()[r.target]; stored > r.pos { // An administrator has skipped an event.
+			r.settled(stored)
+			r.stored = stored
 		}
 		var wrong error
 		tx.Events(r.pos, pageEvents, func(seq uint64, raw []byte) bool {
@@ -267,14 +267,14 @@ func (r *runner) failed(err error) time.Duration {
 	return r.pause
 }
 
-// mark stores pos as the hook's mark, at most once per markEvery. It never stores a position from an earlier history,
-// because the hook would then skip new events.
-func (r *runner) mark(ctx context.Context) {
+// storeWatermark stores pos as the hook's mark, at most once per storeEvery. It never stores a position from an earlier
+// history, because the hook would then skip new events.
+func (r *runner) storeWatermark(ctx context.Context) {
 	now := r.cfg.Clock.Now()
-	if r.pos == r.marked || now.Sub(r.markedAt) < markEvery/time.Duration(r.cfg.Pace) {
+	if r.pos == r.stored || now.Sub(r.storedAt) < storeEvery/time.Duration(r.cfg.Pace) {
 		return
 	}
-	r.markedAt = now // also after a failure
+	r.storedAt = now // also after a failure
 	_, err := r.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		r.isSameHistory(tx) // After a restore, this clears r.leads, which r.leading checks below.
 		return nil
@@ -283,21 +283,21 @@ func (r *runner) mark(ctx context.Context) {
 		if !r.leading() {
 			return
 		}
-		err = r.cfg.putMark(ctx, r.target, r.pos)
+		err = r.cfg.putWatermark(ctx, r.target, r.pos)
 	}
 	if err != nil {
 		r.cfg.Log.Debug("cannot store the delivery position of a webhook", "hook", r.sender.hook.Name, "error", err)
 		return
 	}
-	r.marked = r.pos
+	r.stored = r.pos
 }
 
-// putMark stores the mark of a hook.
-func (c *Config) putMark(ctx context.Context, target string, seq uint64) error {
+// putWatermark stores the mark of a hook.
+func (c *Config) putWatermark(ctx context.Context, target string, seq uint64) error {
 	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
 	defer cancel()
 	result, err := c.Cluster.Propose(ctx, cluster.Request{
-		Command:    attendance.SystemCommand(c.Cluster.Name(), "", attendance.ExportMark{Target: target, Seq: seq}),
+		Command:    attendance.SystemCommand(c.Cluster.Name(), "", attendance.PutWatermark{Target: target, Seq: seq}),
 		ReceivedAt: c.Clock.Now(),
 	})
 	if err != nil {

@@ -36,7 +36,7 @@ func manualLeader(t *testing.T, e *endpoint) (*member, *runner) {
 }
 
 // restoredHistory returns a history with another epoch and a mark from the backup.
-func restoredHistory(t *testing.T, mark uint64, subjects ...string) *history {
+func restoredHistory(t *testing.T, stored uint64, subjects ...string) *history {
 	t.Helper()
 	h := newHistory(t)
 	err := h.machine.State().Update(func(tx *store.Tx) error {
@@ -49,12 +49,12 @@ func restoredHistory(t *testing.T, mark uint64, subjects ...string) *history {
 	for _, s := range subjects {
 		h.note("x", s)
 	}
-	h.setMark(attendance.ExportMark{Target: MarkPrefix + "h", Seq: mark})
+	h.setWatermark(attendance.PutWatermark{Target: WatermarkPrefix + "h", Seq: stored})
 	return h
 }
 
-// setMark changes a mark as another node does.
-func (h *history) setMark(m attendance.ExportMark) {
+// setWatermark changes a mark as another node does.
+func (h *history) setWatermark(m attendance.PutWatermark) {
 	h.t.Helper()
 	o, err := h.apply(attendance.Command{Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: "b", Body: m})
 	if err != nil || o.Status != attendance.DoneStatus {
@@ -84,8 +84,8 @@ func TestRestoreBetweenDeliveries(t *testing.T) {
 	}
 	a.failProposals(errors.New("no response"))
 	a.steps(1)
-	if r.pos != 5 || r.marked != 1 {
-		t.Fatalf("at %d, marked %d", r.pos, r.marked)
+	if r.pos != 5 || r.stored != 1 {
+		t.Fatalf("at %d, marked %d", r.pos, r.stored)
 	}
 	a.failProposals(nil)
 	a.restore(restoredHistory(t, 2, "1", "2", "3", "4", "5"))
@@ -93,12 +93,13 @@ func TestRestoreBetweenDeliveries(t *testing.T) {
 	e.epoch = 2
 	e.mu.Unlock()
 	a.steps(1)
-	if at := a.mark("h"); at != 2 {
+	if at := a.watermark("h"); at != 2 {
 		t.Errorf("the mark from the backup is now %d", at)
 	}
 	a.steps(2)
-	if want := []string{"old 0", "old 1", "old 2", "old 3", "2", "3", "4", "5"}; !slices.Equal(e.all(), want) || a.mark("h") != 6 {
-		t.Errorf("%v, marked %d", e.all(), a.mark("h"))
+	if want := []string{"old 0", "old 1", "old 2", "old 3", "2", "3", "4", "5"}; !slices.Equal(e.all(), want) ||
+		a.watermark("h") != 6 {
+		t.Errorf("%v, marked %d", e.all(), a.watermark("h"))
 	}
 }
 
@@ -118,12 +119,12 @@ func TestRestoreDuringDelivery(t *testing.T) {
 		return http.StatusOK
 	})
 	a.steps(1)
-	if at := a.mark("h"); at != 1 {
+	if at := a.watermark("h"); at != 1 {
 		t.Errorf("the mark from the backup is now %d", at)
 	}
 	a.steps(2)
-	if want := []string{"old 0", "1", "2", "3"}; !slices.Equal(e.all(), want) || a.mark("h") != 4 {
-		t.Errorf("%v, marked %d", e.all(), a.mark("h"))
+	if want := []string{"old 0", "1", "2", "3"}; !slices.Equal(e.all(), want) || a.watermark("h") != 4 {
+		t.Errorf("%v, marked %d", e.all(), a.watermark("h"))
 	}
 }
 
@@ -133,14 +134,14 @@ func TestNewTermContinuesFromMark(t *testing.T) {
 	a, _ := manualLeader(t, e)
 	a.steps(1)
 	a.note("x", "by b")
-	a.setMark(attendance.ExportMark{Target: MarkPrefix + "h", Seq: 2})
+	a.setWatermark(attendance.PutWatermark{Target: WatermarkPrefix + "h", Seq: 2})
 	a.mu.Lock()
 	a.term = 3
 	a.mu.Unlock()
 	a.note("x", "by a")
 	a.steps(1)
-	if want := []string{"by a"}; !slices.Equal(e.all(), want) || a.mark("h") != 3 {
-		t.Errorf("%v, marked %d", e.all(), a.mark("h"))
+	if want := []string{"by a"}; !slices.Equal(e.all(), want) || a.watermark("h") != 3 {
+		t.Errorf("%v, marked %d", e.all(), a.watermark("h"))
 	}
 	a.lead("b")
 	a.steps(1)
@@ -155,28 +156,28 @@ func TestRejectedMarkIsRetried(t *testing.T) {
 	a, r := manualLeader(t, e)
 	target := func(i int) string { return fmt.Sprint("other", i) }
 	for i := range attendance.MaxTargets {
-		a.setMark(attendance.ExportMark{Target: target(i), Seq: 1})
+		a.setWatermark(attendance.PutWatermark{Target: target(i), Seq: 1})
 	}
 	a.steps(1)
 	if s := a.status(); s.State != Pausing || !strings.Contains(s.Reason, attendance.TooMany.String()) || s.FailedAt.IsZero() {
 		t.Errorf("%+v", s)
 	}
-	a.setMark(attendance.ExportMark{Target: target(0), Retired: true})
+	a.setWatermark(attendance.PutWatermark{Target: target(0), Retired: true})
 	a.steps(1)
-	if s := a.status(); s.State != Delivering || s.Reason != "" || a.mark("h") != 1 {
-		t.Errorf("after a mark was retired: %+v, marked %d", s, a.mark("h"))
+	if s := a.status(); s.State != Delivering || s.Reason != "" || a.watermark("h") != 1 {
+		t.Errorf("after a mark was retired: %+v, marked %d", s, a.watermark("h"))
 	}
-	a.setMark(attendance.ExportMark{Target: r.target, Retired: true})
-	a.setMark(attendance.ExportMark{Target: target(0), Seq: 1})
+	a.setWatermark(attendance.PutWatermark{Target: r.target, Retired: true})
+	a.setWatermark(attendance.PutWatermark{Target: target(0), Seq: 1})
 	a.note("x", "1")
 	a.steps(1)
-	if r.marked != 1 || r.pos != 2 {
-		t.Errorf("marked %d at %d", r.marked, r.pos)
+	if r.stored != 1 || r.pos != 2 {
+		t.Errorf("marked %d at %d", r.stored, r.pos)
 	}
-	a.setMark(attendance.ExportMark{Target: target(0), Retired: true})
+	a.setWatermark(attendance.PutWatermark{Target: target(0), Retired: true})
 	a.steps(1)
-	if a.mark("h") != 2 || !slices.Equal(e.all(), []string{"1"}) {
-		t.Errorf("marked %d, %v", a.mark("h"), e.all())
+	if a.watermark("h") != 2 || !slices.Equal(e.all(), []string{"1"}) {
+		t.Errorf("marked %d, %v", a.watermark("h"), e.all())
 	}
 }
 

@@ -46,7 +46,7 @@ const (
 	maxPause       = time.Minute
 	failingAfter   = 5 // failed attempts in a row, which take 15 s
 	pageEvents     = 256
-	markEvery      = 5 * time.Second
+	storeEvery     = 5 * time.Second
 	proposeTimeout = 2 * time.Second
 	askTimeout     = 500 * time.Millisecond
 	auditPrefix    = "webhook."
@@ -105,7 +105,8 @@ func New(c Config) *Hooks {
 	h := &Hooks{cfg: c}
 	for _, hook := range c.Hooks {
 		h.runners = append(h.runners, &runner{
-			cfg: &h.cfg, sender: newSender(hook, c.Timeout), target: MarkPrefix + hook.Name, view: Status{State: Standby},
+			cfg: &h.cfg, sender: newSender(hook, c.Timeout), target: WatermarkPrefix + hook.Name,
+			view: Status{State: Standby},
 		})
 	}
 	c.Cluster.Answer(questionStatus, func(ctx context.Context, _ []byte) ([]byte, error) {
@@ -130,7 +131,7 @@ func (h *Hooks) Run(ctx context.Context) {
 // Skip makes a hook continue after the event seq, which must be its Status.FailedSeq. It works on any node, because it
 // only moves the hook's mark, which the leader follows.
 func (h *Hooks) Skip(ctx context.Context, hook string, seq uint64) error {
-	if err := h.cfg.putMark(ctx, MarkPrefix+hook, seq); err != nil {
+	if err := h.cfg.putWatermark(ctx, WatermarkPrefix+hook, seq); err != nil {
 		return fmt.Errorf("skip event %d of webhook %s: %w", seq, hook, err)
 	}
 	return nil
@@ -154,11 +155,11 @@ func (h *Hooks) Status(ctx context.Context) ([]Status, error) {
 // localStatus returns the state of the hooks as this node sees it.
 func (h *Hooks) localStatus(ctx context.Context) (all []Status, err error) {
 	_, err = h.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		marks, newest := tx.Watermarks(), tx.Meta().Seq
+		watermarks, newest := tx.Watermarks(), tx.Meta().Seq
 		for _, r := range h.runners {
 			s := r.status()
 			// The mark is ahead if this node is not delivering, or directly after a skip.
-			s.advance(marks[r.target])
+			s.advance(watermarks[r.target])
 			s.Name, s.Place, s.Node = r.sender.hook.Name, r.sender.hook.place(), h.cfg.Cluster.Name()
 			s.Kinds = []string{}
 			for _, kind := range r.sender.hook.Kinds {

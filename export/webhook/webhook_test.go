@@ -110,9 +110,9 @@ func (h *history) state() *store.State {
 	return h.machine.State()
 }
 
-func (h *history) mark(hook string) (seq uint64) {
+func (h *history) watermark(hook string) (seq uint64) {
 	err := h.state().View(func(tx *store.ReadTx) error {
-		seq = tx.Watermarks()[MarkPrefix+hook]
+		seq = tx.Watermarks()[WatermarkPrefix+hook]
 		return nil
 	})
 	if err != nil {
@@ -208,7 +208,10 @@ func (m *member) status() Status {
 
 func (m *member) ready() {
 	m.t.Helper()
-	redistest.Await(m.t, m.name+" delivers", func() bool { s := m.status(); return s.State == Delivering && s.Node == m.name && m.mark("h") > 0 })
+	redistest.Await(m.t, m.name+" delivers", func() bool {
+		s := m.status()
+		return s.State == Delivering && s.Node == m.name && m.watermark("h") > 0
+	})
 }
 
 const secret = "0123456789abcdef-secret"
@@ -303,11 +306,11 @@ func TestEventsAreDeliveredInOrder(t *testing.T) {
 	h.note(auditPrefix+"skipped", "own event")
 	h.note("x", "2")
 	e.await("1", "2")
-	redistest.Await(t, "the mark follows", func() bool { return h.mark("h") == 5 })
+	redistest.Await(t, "the mark follows", func() bool { return h.watermark("h") == 5 })
 	h.lead("b")
 	h.note("x", "3")
 	e.await("1", "2", "3")
-	redistest.Await(t, "the mark follows again", func() bool { return h.mark("h") == 6 })
+	redistest.Await(t, "the mark follows again", func() bool { return h.watermark("h") == 6 })
 	if s := a.status(); s.Node != "b" || s.Seq != 6 || s.Lag != 0 || s.Reason != "" || !slices.Equal(s.Kinds, []string{"audit.noted"}) {
 		t.Errorf("status at a: %+v", s)
 	}
@@ -369,7 +372,7 @@ func TestSkippedEventLetsLaterOnesPass(t *testing.T) {
 	h := newHistory(t)
 	a := h.join("a", e.line("all private")+"other "+other.URL+" "+secret+" all private\n")
 	h.lead("a")
-	redistest.Await(t, "both hooks begin", func() bool { return h.mark("h") > 0 && h.mark("other") > 0 })
+	redistest.Await(t, "both hooks begin", func() bool { return h.watermark("h") > 0 && h.watermark("other") > 0 })
 	e.set(refuseBad)
 	h.note("x", "bad")
 	h.note("x", "good")

@@ -37,8 +37,8 @@ type source struct {
 type attempt struct {
 	source
 	user    uint64
-	login   string               // case-folded; set only if no user has this login
-	browser attendance.SessionID // only for the account's own browsers
+	login   string              // case-folded; set only if no user has this login
+	browser attendance.SignInID // only for the account's own browsers
 
 	// These fields are set only for an untrusted client; see [attempt.isStranger].
 	epoch  uint64 // of the user's sessions, so that a new password starts with new counts

@@ -49,7 +49,7 @@ type Authenticator struct {
 	outside  *failures
 	rates    *rateLimiter[attendance.Principal] // writes, by caller
 	pairings *rateLimiter[string]               // attempts to pair a device, by network; "" for all together
-	rescues  *rateLimiter[attendance.SessionID] // extra requests to sign out or change a password; see Route.Rescue
+	rescues  *rateLimiter[attendance.SignInID]  // extra requests to sign out or change a password; see Route.Rescue
 	guesses  *rateLimiter[visitor]              // wrong codes in guardians' sign-in links
 	tries    *rateLimiter[linkUse]              // attempts to open a guardian's link with phone digits
 	tickets  *tickets                           // single-use credentials for WebSocket connections
@@ -57,8 +57,8 @@ type Authenticator struct {
 	noUser   string // dummy hash, so that an unknown login takes as long as a wrong password
 
 	keyRequests  *rateLimiter[visitor]  // guardians' requests for a sign-in code by message
-	sessionQueue *access.SessionQueue   // replicates sign-ins and sign-outs in the background
-	queueUses    *rateLimiter[queueUse] // commands that each user adds to sessionQueue
+	signInQueue  *access.SignInQueue    // replicates sign-ins and sign-outs in the background
+	queueUses    *rateLimiter[queueUse] // commands that each user adds to signInQueue
 	failoverKeys []failoverKey
 }
 
@@ -77,16 +77,16 @@ func New(c Config) (*Authenticator, error) {
 		Config: c, callers: access.Callers{Cluster: c.Cluster}, hashers: newHashers(c.Hashers, c.Clock),
 		rates: newRateLimiter[attendance.Principal](), pairings: newRateLimiter[string](),
 		tickets: &tickets{byName: make(map[string]ticket)}, noUser: noUser, failoverKeys: failoverKeys,
-		failures: newFailures(), outside: newFailures(), rescues: newRateLimiter[attendance.SessionID](),
+		failures: newFailures(), outside: newFailures(), rescues: newRateLimiter[attendance.SignInID](),
 		guesses: newRateLimiter[visitor](), tries: newRateLimiter[linkUse](), keyRequests: newRateLimiter[visitor](),
-		sessionQueue: access.StartSessionQueue(c.Cluster, c.Log), queueUses: newRateLimiter[queueUse](),
+		signInQueue: access.StartSignInQueue(c.Cluster, c.Log), queueUses: newRateLimiter[queueUse](),
 	}
 	c.Peers.Answer(questionTicket, a.answerTicket)
 	return a, nil
 }
 
 // Close stops replicating sign-ins and sign-outs in the background. It may be called again.
-func (a *Authenticator) Close() { a.sessionQueue.Close() }
+func (a *Authenticator) Close() { a.signInQueue.Close() }
 
 // MaxLogin bounds the length of a login at sign-in. It exceeds the maximum length of an identifier, so that a login
 // that is too long fails like any other wrong login.
@@ -114,10 +114,10 @@ func (a *Authenticator) readAccount(
 	find func(*store.ReadTx) (attendance.User, error),
 ) (acc account, err error) {
 	_, err = a.Node.Read(ctx, how, func(tx *store.ReadTx) (err error) {
-		if acc.secret, err = access.SessionSecret(tx); err != nil {
+		if acc.secret, err = access.SignInSecret(tx); err != nil {
 			return err
 		}
-		acc.global = tx.Meta().SessionEpoch
+		acc.global = tx.Meta().SignInEpoch
 		if acc.exposed, err = home.MayBeStranger(tx, a.Hosting, r.IsOutside); err != nil {
 			return err
 		}
@@ -152,14 +152,14 @@ func (acc *account) readPassword(tx *store.ReadTx, text string) error {
 func (acc account) attemptBy(r *web.Request, earlier access.Claims) attempt {
 	at := attempt{source: source{outside: r.IsOutside, exposed: acc.exposed}, user: acc.user.ID}
 	wasOwn := earlier.User != 0 && earlier.User == at.user
-	if wasOwn && earlier.Epoch >= acc.user.SessionEpoch {
+	if wasOwn && earlier.Epoch >= acc.user.SignInEpoch {
 		at.owner, at.browser = at.user, earlier.ID
 		return at
 	}
 
 	at.network, at.known = networkOf(r.Address()), earlier.User != 0
 	if at.exposed {
-		at.epoch, at.wasOwn = acc.user.SessionEpoch, wasOwn
+		at.epoch, at.wasOwn = acc.user.SignInEpoch, wasOwn
 	}
 	return at
 }
@@ -189,7 +189,7 @@ func (a *Authenticator) SignInOnly(r *web.Request, user uint64, login, password 
 		}
 
 		r.SignInAs = journalName(login, known)
-		at := acc.attemptBy(r, earlierSession(r, acc.secret))
+		at := acc.attemptBy(r, earlierSignIn(r, acc.secret))
 		if !known {
 			at.login = attendance.Fold(name.Value)
 		}
@@ -198,7 +198,7 @@ func (a *Authenticator) SignInOnly(r *web.Request, user uint64, login, password 
 	if err != nil {
 		return SignIn{}, err
 	}
-	return a.startSession(r, acc)
+	return a.startSignIn(r, acc)
 }
 
 // accountReader reads an account from this node's state. It also returns the attempt that the request counts as.

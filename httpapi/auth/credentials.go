@@ -47,7 +47,7 @@ func (a *Authenticator) Admit(r *web.Request, route *Route) (*access.Caller, err
 	}
 	c, err := a.caller(r, route)
 	// An expired cookie does not matter on a page that needs none. But nobody can sign in through another server.
-	if err != nil && (!route.Access.Public() || r.IsFailover() || !errors.Is(err, access.ErrNoSession)) {
+	if err != nil && (!route.Access.Public() || r.IsFailover() || !errors.Is(err, access.ErrNoSignIn)) {
 		return nil, err
 	}
 	if err := route.Access.Check(c); err != nil {
@@ -58,7 +58,7 @@ func (a *Authenticator) Admit(r *web.Request, route *Route) (*access.Caller, err
 		return c, err
 	}
 	if c != nil && c.APIToken != 0 && !route.AdmitsAPITokens() {
-		return c, access.ErrNeedsSession
+		return c, access.ErrNeedsSignIn
 	}
 	return c, a.checkRate(r, route, c)
 }
@@ -96,25 +96,25 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*access.Caller, er
 	}
 	// The listener for the internet accepts no API token, and only the users whom the school admits from home.
 	if r.IsOutside && (c.APIToken != 0 || !admitsUser(r, c.User, c.HasTemporaryPassword)) {
-		return nil, access.ErrNoSession
+		return nil, access.ErrNoSignIn
 	}
 	// A cookie may contain only a session, or the secret of a browser that was paired as a device, such as a kiosk.
 	if inCookie && (c.APIToken != 0 || c.Device != nil && !c.Device.Scope.NeedsPairing()) {
-		return nil, access.ErrNoSession
+		return nil, access.ErrNoSignIn
 	}
-	if err := a.checkSession(r, c); err != nil {
+	if err := a.checkSignIn(r, c); err != nil {
 		return nil, err
 	}
 	return c, nil
 }
 
-// checkSession returns access.ErrNoSession if the session was opened with a guessable password, and the request may
-// come from the internet; see home.CheckSession. Most sessions need no read.
-func (a *Authenticator) checkSession(r *web.Request, c *access.Caller) error {
+// checkSignIn returns access.ErrNoSignIn if the session was opened with a guessable password, and the request may
+// come from the internet; see home.CheckSignIn. Most sessions need no read.
+func (a *Authenticator) checkSignIn(r *web.Request, c *access.Caller) error {
 	if !c.MayBeGuessed() {
 		return nil
 	}
-	_, err := a.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error { return home.CheckSession(tx, c) })
+	_, err := a.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error { return home.CheckSignIn(tx, c) })
 	return err
 }
 
@@ -127,18 +127,18 @@ type SignIn struct {
 	MustChangePassword bool
 }
 
-// startSession returns a new session, and stores it in the browser.
-func (a *Authenticator) startSession(r *web.Request, acc account) (SignIn, error) {
-	id, err := access.NewSessionID(a.Rand, access.Marks{IsGuessable: acc.guessable, FromOutside: r.IsOutside})
+// startSignIn returns a new session, and stores it in the browser.
+func (a *Authenticator) startSignIn(r *web.Request, acc account) (SignIn, error) {
+	id, err := access.NewSignInID(a.Rand, access.SignInFlags{IsGuessable: acc.guessable, FromOutside: r.IsOutside})
 	if err != nil {
 		return SignIn{}, err
 	}
 	now := a.Clock.Now()
 	c := access.Claims{
-		User: acc.user.ID, Epoch: acc.user.SessionEpoch, Global: acc.global, Issued: attendance.MillisOf(now),
-		Expires: attendance.MillisOf(now.Add(access.SessionLife(acc.user))), ID: id,
+		User: acc.user.ID, Epoch: acc.user.SignInEpoch, Global: acc.global, Issued: attendance.MillisOf(now),
+		Expires: attendance.MillisOf(now.Add(access.SignInLife(acc.user))), ID: id,
 	}
-	listed := c.Session()
+	listed := c.SignIn()
 	listed.Device = deviceName(r.HTTP.UserAgent())
 	if err := a.ListIfNeeded(r.Context(), listed); err != nil {
 		return SignIn{}, err
@@ -146,11 +146,11 @@ func (a *Authenticator) startSession(r *web.Request, acc account) (SignIn, error
 
 	s := SignIn{Token: c.Sign(acc.secret.Value), User: acc.user, Expires: c.Expires}
 	s.MustChangePassword = acc.temporary || acc.guessable
-	setCookie(r, cookieName, s.Token, "/", access.SessionLife(acc.user))
+	setCookie(r, cookieName, s.Token, "/", access.SignInLife(acc.user))
 	setCookie(r, browserCookie, c.Sign(browserKey(acc.secret)), "/", maxCookieLife)
 	// Add the session to the user's list of devices in the background. The token is already valid.
-	if a.admitToQueue(c.User, attendance.OpListSession) {
-		a.sessionQueue.ListSession(listed)
+	if a.admitToQueue(c.User, attendance.OpListSignIn) {
+		a.signInQueue.ListSignIn(listed)
 	}
 	return s, nil
 }
@@ -164,8 +164,8 @@ func browserKey(secret attendance.Secret) []byte {
 	return access.Signature(secret.Value, []byte(browserCookie))
 }
 
-// earlierSession returns the last session of the browser, or zero claims.
-func earlierSession(r *web.Request, secret attendance.Secret) access.Claims {
+// earlierSignIn returns the last session of the browser, or zero claims.
+func earlierSignIn(r *web.Request, secret attendance.Secret) access.Claims {
 	cookie, err := r.HTTP.Cookie(browserCookie)
 	if err != nil {
 		return access.Claims{}

@@ -23,10 +23,10 @@ const (
 // never checked for that. A bearer token cannot be extended, because the new token is sent in a cookie.
 func (a *Authenticator) Extend(r *Request) error {
 	_, isBearer, _ := credentials(r.HTTP)
-	if isBearer || !r.HasSession() || r.User.Role == attendance.Admin || r.HasTemporaryPassword || r.MayBeGuessed() {
+	if isBearer || !r.HasSignIn() || r.User.Role == attendance.Admin || r.HasTemporaryPassword || r.MayBeGuessed() {
 		return nil
 	}
-	if r.Expires.Time().Sub(r.Began) > extendWithin || !a.admitToQueue(r.User.ID, attendance.OpListSession) {
+	if r.Expires.Time().Sub(r.Began) > extendWithin || !a.admitToQueue(r.User.ID, attendance.OpListSignIn) {
 		return nil
 	}
 
@@ -36,6 +36,6 @@ func (a *Authenticator) Extend(r *Request) error {
 	if err != nil {
 		return err
 	}
-	setCookie(r.Request, cookieName, token, "/", access.SessionLife(r.User))
+	setCookie(r.Request, cookieName, token, "/", access.SignInLife(r.User))
 	return nil
 }

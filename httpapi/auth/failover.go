@@ -85,11 +85,11 @@ func (a *Authenticator) IsOwnOrigin(origin, tag string) bool {
 }
 
 // failoverCredential returns the cookie's credential that the token of a failover request contains. It returns
-// access.ErrNoSession if the token is missing or invalid, or belongs to another origin.
+// access.ErrNoSignIn if the token is missing or invalid, or belongs to another origin.
 func (a *Authenticator) failoverCredential(r *web.Request) (string, error) {
 	sealed, err := base64.RawURLEncoding.DecodeString(failoverToken(r.HTTP))
 	if err != nil || len(sealed) < chacha20poly1305.NonceSizeX {
-		return "", access.ErrNoSession
+		return "", access.ErrNoSignIn
 	}
 	nonce, box := sealed[:chacha20poly1305.NonceSizeX], sealed[chacha20poly1305.NonceSizeX:]
 	for _, key := range a.failoverKeys {
@@ -97,7 +97,7 @@ func (a *Authenticator) failoverCredential(r *web.Request) (string, error) {
 			return string(credential), nil
 		}
 	}
-	return "", access.ErrNoSession
+	return "", access.ErrNoSignIn
 }
 
 func failoverToken(r *http.Request) string {

@@ -87,7 +87,7 @@ func (a *Authenticator) checkRate(r *web.Request, route *Route, c *access.Caller
 		who = attendance.Principal{Kind: attendance.DevicePrincipal, ID: c.APIToken}
 	}
 	wait := a.rates.take(r.Began, who, rates[c.Kind()])
-	if wait > 0 && route.Rescue && c.HasSession() {
+	if wait > 0 && route.Rescue && c.HasSignIn() {
 		wait = a.rescues.take(r.Began, c.Claims().ID, rescueRate)
 	}
 	if wait == 0 {

@@ -107,8 +107,8 @@ func (a *Authenticator) accountOf(r *Request, id uint64, text string) (account, 
 
 // ConfirmPassword checks the password of the caller again, before an action that a stolen session must not allow.
 func (a *Authenticator) ConfirmPassword(r *Request, text string) error {
-	if !r.HasSession() {
-		return access.ErrNeedsSession
+	if !r.HasSignIn() {
+		return access.ErrNeedsSignIn
 	}
 	return a.confirm(r, r.User.ID, text)
 }
@@ -141,7 +141,7 @@ func (a *Authenticator) renew(r *Request, text string, result cluster.Result) (S
 		if err != nil {
 			return attendance.User{}, err
 		}
-		change, ok := e.Detail.(attendance.SessionsChange)
+		change, ok := e.Detail.(attendance.SignInsChange)
 		if !ok || change.UserID != r.User.ID {
 			return attendance.User{}, fmt.Errorf("event %d sets no password", e.Seq)
 		}
@@ -149,11 +149,11 @@ func (a *Authenticator) renew(r *Request, text string, result cluster.Result) (S
 		if err != nil {
 			return attendance.User{}, err
 		}
-		user.SessionEpoch = change.Epoch
+		user.SignInEpoch = change.Epoch
 		return user, nil
 	})
 	if err != nil {
 		return SignIn{}, err
 	}
-	return a.startSession(r.Request, acc)
+	return a.startSignIn(r.Request, acc)
 }

@@ -38,8 +38,8 @@ type Route struct {
 	Rescue bool
 	// CheckIn marks a route that takes check-ins. Its reads never wait for earlier writes.
 	CheckIn bool
-	// SessionOnly refuses API tokens, as every page does.
-	SessionOnly bool
+	// SignInOnly refuses API tokens, as every page does.
+	SignInOnly bool
 	// MaxBody bounds the request body, in bytes; 0 stands for 64 KiB.
 	MaxBody int64
 }
@@ -62,9 +62,9 @@ func (r Route) ForFailover() Route {
 	return r
 }
 
-// ForSessions returns the route with SessionOnly set.
-func (r Route) ForSessions() Route {
-	r.SessionOnly = true
+// ForSignIns returns the route with SignInOnly set.
+func (r Route) ForSignIns() Route {
+	r.SignInOnly = true
 	return r
 }
 
@@ -90,7 +90,7 @@ func (r Route) WithBody(maxBytes int64) Route {
 }
 
 // AdmitsAPITokens reports whether an API token has the permissions of its owner on the route.
-func (r Route) AdmitsAPITokens() bool { return !r.Page && !r.SessionOnly }
+func (r Route) AdmitsAPITokens() bool { return !r.Page && !r.SignInOnly }
 
 // Request is an HTTP request together with its caller.
 type Request struct {

@@ -60,12 +60,12 @@ func (s school) request() *web.Request {
 func (s school) wantRefused(text string, want ...error) {
 	s.T.Helper()
 	r := s.request()
-	session, err := s.auth.SignIn(r, login, text)
+	signIn, err := s.auth.SignIn(r, login, text)
 	if !slices.ContainsFunc(want, func(target error) bool { return errors.Is(err, target) }) {
 		s.T.Errorf("got %v, want one of %q", err, want)
 	}
-	if cookie := r.Header().Get("Set-Cookie"); session.Token != "" || cookie != "" {
-		s.T.Errorf("got token %q and cookie %q, want no session", session.Token, cookie)
+	if cookie := r.Header().Get("Set-Cookie"); signIn.Token != "" || cookie != "" {
+		s.T.Errorf("got token %q and cookie %q, want no session", signIn.Token, cookie)
 	}
 }
 
@@ -96,7 +96,7 @@ func TestSignInFailsWithDamagedRows(t *testing.T) {
 }
 
 // A session id without marks is from release 0.4.0, which did not check whether a password is guessable.
-func TestUncheckedSessionIsRefusedUnderEachFault(t *testing.T) {
+func TestUncheckedSignInIsRefusedUnderEachFault(t *testing.T) {
 	t.Parallel()
 	schooltest.EachFault(t, func(base *schooltest.School, inject func(func())) {
 		s := newSchool(base, guessablePassword)

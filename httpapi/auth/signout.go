@@ -12,14 +12,14 @@ import (
 // This file lists and ends login sessions. Package access ends the session in the replicated state, and the methods
 // here also delete the browser's cookie. A parameter named key is the request's idempotency key.
 
-// Sessions returns the valid sign-ins of a user. The current one is named after the browser of the request.
-func (r *Request) Sessions(s *access.Scope, user uint64) ([]access.ListedSignIn, error) {
-	return r.Caller.Sessions(s, user, deviceName(r.HTTP.UserAgent()))
+// SignIns returns the valid sign-ins of a user. The current one is named after the browser of the request.
+func (r *Request) SignIns(s *access.Scope, user uint64) ([]access.ListedSignIn, error) {
+	return r.Caller.SignIns(s, user, deviceName(r.HTTP.UserAgent()))
 }
 
-// EndSession ends one session of a user. It deletes the cookie if the caller's own session has ended.
-func (r *Request) EndSession(key string, user uint64, id string) error {
-	own, err := r.Caller.EndSession(r.Context(), key, user, id)
+// EndSignIn ends one session of a user. It deletes the cookie if the caller's own session has ended.
+func (r *Request) EndSignIn(key string, user uint64, id string) error {
+	own, err := r.Caller.EndSignIn(r.Context(), key, user, id)
 	if own && err == nil {
 		DropCookie(r.Request)
 	}
@@ -49,8 +49,8 @@ func (a *Authenticator) SignOutBrowser(r *Request) {
 	if r.Caller == nil {
 		return
 	}
-	if err := r.SignOutOnce(r.Context()); err != nil && a.admitToQueue(r.User.ID, attendance.OpEndSession) {
-		a.sessionQueue.EndSession(r.Claims().Session())
+	if err := r.SignOutOnce(r.Context()); err != nil && a.admitToQueue(r.User.ID, attendance.OpEndSignIn) {
+		a.signInQueue.EndSignIn(r.Claims().SignIn())
 	}
 }
 

@@ -79,8 +79,8 @@ func (l *Live) Subscribe(r *auth.Request) error {
 	}
 	// Refuse the topics that the caller's role may not see, and drop the topics that are not available here.
 	kind := r.Kind()
-	for topic, rights := range topicAccess {
-		if topics.Has(topic) && rights.Reach[kind] == access.None {
+	for topic, permissions := range topicAccess {
+		if topics.Has(topic) && permissions.Reach[kind] == access.None {
 			return problem.Forbidden(problem.RuleStaffOnly, "The topic "+topic.String()+" needs another role.")
 		}
 	}
@@ -101,7 +101,7 @@ func (l *Live) Subscribe(r *auth.Request) error {
 	var err error
 	if sub.Audience, err = sub.Recheck(r.Context()); err != nil {
 		if errors.Is(err, stream.ErrForbidden) {
-			return access.ErrNoSession // the session has just ended
+			return access.ErrNoSignIn // the session has just ended
 		}
 		return err
 	}
@@ -211,21 +211,21 @@ func (l *Live) recheck(c *access.Caller) func(context.Context) (stream.Audience,
 			out, err = audience(s)
 			return err
 		})
-		if errors.Is(err, access.ErrNoSession) {
+		if errors.Is(err, access.ErrNoSignIn) {
 			err = stream.ErrForbidden
 		}
 		return out, err
 	}
 }
 
-// checkWayIn returns access.ErrNoSession for a caller from the internet whom the school no longer admits.
+// checkWayIn returns access.ErrNoSignIn for a caller from the internet whom the school no longer admits.
 func checkWayIn(c *access.Caller, s *access.Scope) error {
-	if err := home.CheckSession(s.ReadTx, c); err != nil || !c.ThroughTunnel() {
+	if err := home.CheckSignIn(s.ReadTx, c); err != nil || !c.ThroughTunnel() {
 		return err
 	}
 	way, err := home.Read(s.ReadTx, s.Hosting())
 	if err == nil && !way.IsOpenToMembers() {
-		return access.ErrNoSession
+		return access.ErrNoSignIn
 	}
 	return err
 }
@@ -273,7 +273,7 @@ func (s source) Events(ctx context.Context, after uint64, limit int, f func(stre
 			// opening brace with a comma.
 			text = eventjson.Append(append(text[:0], eventPrefix...), e)
 			text[len(eventPrefix)] = ','
-			out := stream.Event{Seq: seq, Text: text, Rights: rights(e)}
+			out := stream.Event{Seq: seq, Text: text, Permissions: permissions(e)}
 			out.User, out.Days = owner(e)
 			// Erases means that earlier events have lost personal data, so copies of them are out of date.
 			out.Erases = e.Type == attendance.UserErased || e.Type == attendance.LocationsErased
@@ -302,30 +302,30 @@ func owner(e attendance.Event) (user uint64, days attendance.DayRange) {
 	return 0, days
 }
 
-// rights returns the users whose permissions an event may have changed.
-func rights(e attendance.Event) stream.Rights {
+// permissions returns the users whose permissions an event may have changed.
+func permissions(e attendance.Event) stream.Permissions {
 	switch d := e.Detail.(type) {
 	case attendance.UserChange:
 		if e.Type != attendance.UserCreated {
-			return stream.Rights{Users: []uint64{d.User.ID}}
+			return stream.Permissions{Users: []uint64{d.User.ID}}
 		}
-	case attendance.SessionsChange:
+	case attendance.SignInsChange:
 		if d.UserID == 0 {
-			return stream.Rights{Everyone: true}
+			return stream.Permissions{Everyone: true}
 		}
-		return stream.Rights{Users: []uint64{d.UserID}}
-	case attendance.SessionEnd:
-		return stream.Rights{Users: []uint64{d.UserID}}
+		return stream.Permissions{Users: []uint64{d.UserID}}
+	case attendance.SignInEnd:
+		return stream.Permissions{Users: []uint64{d.UserID}}
 	case attendance.TokenChange:
 		if d.Owner != 0 {
-			return stream.Rights{Users: []uint64{d.Owner}}
+			return stream.Permissions{Users: []uint64{d.Owner}}
 		}
 	case attendance.AuditNote:
-		return stream.Rights{Everyone: d.Subject == home.Item.Name()}
+		return stream.Permissions{Everyone: d.Subject == home.Item.Name()}
 	case attendance.SecretChange:
-		return stream.Rights{Everyone: d.Name == access.SecretName}
+		return stream.Permissions{Everyone: d.Name == access.SecretName}
 	case attendance.GroupChange, attendance.MembershipChange, attendance.Promotion:
-		return stream.Rights{Groups: true}
+		return stream.Permissions{Groups: true}
 	}
-	return stream.Rights{}
+	return stream.Permissions{}
 }

@@ -23,7 +23,7 @@ func (s *Site) accountRoutes() []auth.Route {
 		get(accountPath, self, p.show).FromHome(),
 		post(accountPath+"/password", self, p.form(s.changePassword)).ForRescue().FromHome(),
 		post(accountPath+"/nickname", access.Staff.About(access.Self), p.form(setOwnNickname)).FromHome(),
-		post(accountPath+"/sessions", self, p.form(endOwnSession)).FromHome(),
+		post(accountPath+"/sessions", self, p.form(endOwnSignIn)).FromHome(),
 		post("/sign-out/everywhere", self, p.form(signOutEverywhere)).ForRescue().FromHome(),
 	}
 }
@@ -63,7 +63,7 @@ func (s *Site) readAccount(r *request, d *ui.AccountPage) error {
 		}
 
 		d.Temporary = tx.HasTemporaryPassword(r.User.ID)
-		d.Guessable = access.MarksOf(r.Claims().ID).IsGuessable
+		d.Guessable = access.FlagsOf(r.Claims().ID).IsGuessable
 		zone := siteZone(tx.Params().Zone)
 		// List the recent sign-ins and downloads from the internet, so that the user can notice a misuse.
 		uses, err := s.uses.Own(tx)
@@ -74,14 +74,14 @@ func (s *Site) readAccount(r *request, d *ui.AccountPage) error {
 			d.Uses = append(d.Uses, ui.Use{Action: u.Action, What: u.Note, At: zone.local(u.At)})
 		}
 
-		sessions, err := r.Sessions(tx, r.User.ID)
+		signIns, err := r.SignIns(tx, r.User.ID)
 		if err != nil {
 			return err
 		}
-		for _, one := range sessions {
-			d.Sessions = append(d.Sessions, ui.ListedSignIn{
+		for _, one := range signIns {
+			d.SignIns = append(d.SignIns, ui.ListedSignIn{
 				ID: one.ID.String(), Device: one.Device, Since: zone.local(one.Issued), Current: one.Current,
-				FromHome: access.MarksOf(one.ID).FromOutside,
+				FromHome: access.FlagsOf(one.ID).FromOutside,
 			})
 		}
 		return nil
@@ -118,8 +118,8 @@ func setOwnNickname(r *request, in *form, _ *ui.AccountPage) (next, error) {
 	return then, people.SetOwnNickname(r.Context(), r.Caller, in.key, in.Body)
 }
 
-func endOwnSession(r *request, in *form, _ *ui.AccountPage) (next, error) {
-	return done(accountPath, "session_ended"), r.EndSession(in.key, r.User.ID, in.text("session"))
+func endOwnSignIn(r *request, in *form, _ *ui.AccountPage) (next, error) {
+	return done(accountPath, "session_ended"), r.EndSignIn(in.key, r.User.ID, in.text("session"))
 }
 
 func signOutEverywhere(r *request, in *form, _ *ui.AccountPage) (next, error) {

@@ -326,13 +326,13 @@ func eraseUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	return done(userPath(id), "erased"), people.EraseUser(r.Context(), r.Caller, in.keyFor("erase"), id)
 }
 
-func endSessions(r *request, in *form, d *ui.PersonPage) (next, error) {
+func endSignIns(r *request, in *form, d *ui.PersonPage) (next, error) {
 	d.Form.Act = "sessions"
 	id, err := r.PathID()
 	if err != nil {
 		return nil, err
 	}
-	return done(userPath(id), "sessions_ended"), people.EndSessions(r.Context(), r.Caller, in.keyFor("sessions"), id)
+	return done(userPath(id), "sessions_ended"), people.EndSignIns(r.Context(), r.Caller, in.keyFor("sessions"), id)
 }
 
 // moveUser moves a pupil to a class from a day on. If that cancels a planned move or departure, the response says so.

@@ -40,12 +40,12 @@ func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(
 	if err != nil {
 		return nil, err
 	}
-	return drawMonth(tx, person.AsShown(tx.ReadTx).Verdict, visible, current, link, linkDays), nil
+	return drawMonth(tx, person.AsShown(tx.ReadTx).Result, visible, current, link, linkDays), nil
 }
 
 // drawMonth returns the calendar of a month, from a person's computed attendance and visible days.
 func drawMonth(
-	tx *access.Scope, verdict func(attendance.Day) attendance.Verdict, visible attendance.DaySet,
+	tx *access.Scope, result func(attendance.Day) attendance.DayResult, visible attendance.DaySet,
 	current attendance.Day, link func(attendance.Day) string, linkDays bool,
 ) *ui.Month {
 	days := current.Month()
@@ -72,14 +72,14 @@ func drawMonth(
 		if linkDays {
 			cell.Href, cell.Current = link(day), day == current
 		}
-		v := verdict(day)
+		v := result(day)
 		for _, m := range v.Marks {
 			if m.Code != attendance.NotYet || day <= tx.Today() {
 				cell.Marks = append(cell.Marks, uiMember(tx, "", m))
 			}
 		}
 		if day <= tx.Today() {
-			totals.Add(v.Letters())
+			totals.Add(v.Codes())
 			for _, m := range v.Marks {
 				month.Late += int(m.Late)
 			}

@@ -351,7 +351,7 @@ func (s *Site) pulsePart(r *auth.Request) error {
 	}
 	f := s.frameWith(r, status)
 	f.Pulse.ReadQuery(r.HTTP.URL.Query())
-	s.addVerdict(r, &f)
+	s.addHealth(r, &f)
 	return s.send(r, http.StatusOK, "pulse", f, nil)
 }
 

@@ -71,7 +71,7 @@ func readCalendarToday(tx *access.Scope, user attendance.User, groups ...uint64)
 // readGroupsLines returns a line for each entry that applies to some groups today, except the entry that the page
 // already shows, whose id is shown.
 func readGroupsLines(
-	tx *access.Scope, site *attendance.JudgeInput, groups []uint64, shown uint64,
+	tx *access.Scope, site *attendance.EvalInput, groups []uint64, shown uint64,
 ) (lines []ui.CalendarLine, _ error) {
 	var ids []uint64 // ids[i] is the calendar entry of lines[i]
 	for _, group := range groups {

@@ -193,9 +193,9 @@ func (h happenings) correction(e register.Entry) *ui.Correction {
 		To: ui.Code(c.Code.String()), In: uiOverride(c, c.In), Out: uiOverride(c, c.Out),
 		Clears: c.Clears.Names(), Reason: c.Reason,
 	}
-	if e.After != e.Before && hasLetter(e.After) {
+	if e.After != e.Before && isResult(e.After) {
 		shown.To = ui.Code(e.After.String())
-		if hasLetter(e.Before) {
+		if isResult(e.Before) {
 			shown.From = ui.Code(e.Before.String())
 		}
 	}
@@ -208,8 +208,8 @@ func (h happenings) correction(e register.Entry) *ui.Correction {
 	return shown
 }
 
-// hasLetter reports whether a code is a result of the session, such as H or A, and not its lack.
-func hasLetter(c attendance.Code) bool {
+// isResult reports whether a code is a result of the session, such as H or A, and not its lack.
+func isResult(c attendance.Code) bool {
 	return attendance.Present <= c && c <= attendance.Absent || c == attendance.Unknown
 }
 

@@ -43,9 +43,9 @@ type personDay struct {
 	user  attendance.User
 	day   attendance.Day
 	class string
-	marks []attendance.Mark     // one for each session
-	facts attendance.JudgeInput // the schedules, notes and check-ins from which the marks are computed
-	lang  ui.Lang               // of the page
+	marks []attendance.Mark    // one for each session
+	facts attendance.EvalInput // the schedules, notes and check-ins from which the marks are computed
+	lang  ui.Lang              // of the page
 }
 
 func pathDay(r *request) (user uint64, day attendance.Day, err error) {
@@ -76,7 +76,7 @@ func readDayOf(r *request, tx *access.Scope, user uint64, day attendance.Day) (p
 		return p, err
 	}
 	class, err := classOn(tx, person.Facts, day)
-	marks := person.AsShown(tx.ReadTx).Verdict(day).Marks
+	marks := person.AsShown(tx.ReadTx).Result(day).Marks
 	return personDay{person.User, day, class, marks, person.Facts, langOf(r.Request)}, err
 }
 
@@ -91,7 +91,7 @@ func openDayOf(tx *access.Scope, user uint64, day attendance.Day) (string, error
 }
 
 // classOn returns the names of a person's classes on a day.
-func classOn(tx *access.Scope, f attendance.JudgeInput, day attendance.Day) (string, error) {
+func classOn(tx *access.Scope, f attendance.EvalInput, day attendance.Day) (string, error) {
 	var names []string
 	for _, id := range slices.Sorted(maps.Keys(f.Groups)) {
 		g, err := tx.AnyGroup(id)

@@ -71,7 +71,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 		p.Session = number
 	}
 	// Offer leave for a missing member who has a session. A note has no effect on a manually corrected attendance code.
-	p.MayExcuse = m.Missing() && number != 0 && !m.HasCorrectedLetter && mayExcuse(b.tx, m.ID, day)
+	p.MayExcuse = m.Missing() && number != 0 && !m.HasCorrectedCode && mayExcuse(b.tx, m.ID, day)
 	for _, f := range entered {
 		n, ok := f.Content.(attendance.Note)
 		if !ok {
@@ -177,7 +177,7 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 		note.Acts = append(note.Acts, ui.NoteAct{Key: act.Name, State: act.State.String()})
 	}
 	// If a teacher's leave is approved or can be as a whole, link to the page that chooses a substitute.
-	if (progress.HasOffer() && note.Offer == nil) || attendance.SetsLetters(n) {
+	if (progress.HasOffer() && note.Offer == nil) || attendance.SetsCodes(n) {
 		note.StandIn, err = standInPathFor(tx, f, back)
 	}
 	return note, err

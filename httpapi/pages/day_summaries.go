@@ -61,7 +61,7 @@ func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 func uiRiskPupil(l *risk.List, p *risk.Pupil, lang ui.Lang) ui.RiskPupil {
 	row := ui.RiskPupil{
 		Link: ui.Link{Name: p.Name, Href: dayOf(p.ID, p.LastDay)}, ID: p.ID, Class: p.Class.Name,
-		Summons: address(summonsOf(p.ID), datesOf(l.Judged)...),
+		Summons: address(summonsOf(p.ID), datesOf(l.Evaluated)...),
 	}
 	for _, phrase := range p.Phrases(lang) {
 		row.Reasons = append(row.Reasons, ui.RiskReason(phrase))

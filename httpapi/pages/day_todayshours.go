@@ -124,7 +124,7 @@ func backFromTodaysHours(in *form, what string) next { return in.orReturn(what, 
 
 // readHoursOfDay returns the exceptions to the school's weekly hours on the day of the running session: calendar
 // entries, and groups and people with different hours.
-func readHoursOfDay(tx *access.Scope, site attendance.JudgeInput) (d ui.HoursOfDay, err error) {
+func readHoursOfDay(tx *access.Scope, site attendance.EvalInput) (d ui.HoursOfDay, err error) {
 	// The running session may have begun yesterday. A caller who may not see that day gets today instead.
 	day := site.Running(tx.Now()).Day
 	if !tx.ToView(day.Only()).Everyone() {

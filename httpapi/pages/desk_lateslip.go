@@ -76,7 +76,7 @@ func (s *Site) readArrival(tx *access.Scope, p personDay, d *ui.LateSlip) error 
 	d.Arrives, d.In = true, siteZone(zone).local(tx.Now())
 	note := facts.LateNote(tx, p.facts, m.ID, p.day, m.Session.Number)
 	d.Reason = note.Text
-	d.IsCorrected = m.HasCorrectedLetter
+	d.IsCorrected = m.HasCorrectedCode
 	// Ask for a reason only if the arrival will count as late. A manually corrected attendance code would not change.
 	d.May = !d.IsCorrected && tx.Now() >= zone.At(p.day, m.Session.LateFrom()) && facts.MayChange(tx, nil, note)
 	row, err := b.deskRow(m, p.class)
@@ -108,7 +108,7 @@ func lateDaysUntil(tx *access.Scope, user uint64, day attendance.Day) (int, erro
 		if !visible.Overlaps(day.Only()) {
 			return 0, nil
 		}
-		totals.Add(shown.Verdict(day).Letters()) // the day's attendance codes
+		totals.Add(shown.Result(day).Codes()) // the day's attendance codes
 	}
 	if halves := int(totals[attendance.Late]); halves%2 == 0 {
 		return halves / 2, nil

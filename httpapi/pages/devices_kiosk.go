@@ -125,7 +125,7 @@ func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) 
 }
 
 // classesWithHours returns the classes of a kiosk that have pupils and a schedule of their own.
-func classesWithHours(tx *access.Scope, site attendance.JudgeInput) (classes []uint64, err error) {
+func classesWithHours(tx *access.Scope, site attendance.EvalInput) (classes []uint64, err error) {
 	assigned := make(map[uint64]bool)
 	for _, fact := range site.Entered {
 		if a, ok := fact.Content.(attendance.Assignment); ok {

@@ -82,7 +82,7 @@ const announceStart, announceEnd attendance.Minute = 90, 15
 
 // wallSession returns the session that the wall announces. Among the groups' sessions for which isAnnounced holds, it
 // chooses the one with the most members. If there is none, it returns any session of the groups, or else the school's.
-func wallSession(rolls []register.Roll, site attendance.JudgeInput, now attendance.Millis) attendance.DatedSession {
+func wallSession(rolls []register.Roll, site attendance.EvalInput, now attendance.Millis) attendance.DatedSession {
 	best := site.Running(now)
 	pupils := make(map[attendance.DatedSession]int)
 	for _, roll := range rolls {

@@ -217,7 +217,7 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 	}
 
 	href := func(day attendance.Day) string { return address(d.Path, "date", day.String()) + "#month" }
-	d.Month = drawMonth(tx, child.Verdict, attendance.DaySet{child.Days}, day, href, false)
+	d.Month = drawMonth(tx, child.Result, attendance.DaySet{child.Days}, day, href, false)
 	d.Objectable = objectableDays(child, day.Month())
 	semester := recap.Semester(today)
 	soFar := attendance.DayRange{Since: semester.Since, Until: today + 1}

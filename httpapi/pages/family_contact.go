@@ -12,7 +12,7 @@ func objectableDays(child link.Child, month attendance.DayRange) (all []ui.Famil
 	days := month.Within(child.Days)
 	for day := min(days.Until-1, child.Session.Day); day >= days.Since; day-- {
 		past := ui.FamilyDay{Date: day.Time()}
-		for _, m := range child.Verdict(day).Marks {
+		for _, m := range child.Result(day).Marks {
 			past.Codes = append(past.Codes, codeOf(m))
 		}
 		if past.Objectable() != "" {

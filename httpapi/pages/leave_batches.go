@@ -428,7 +428,7 @@ func otherLeave(tx *access.Scope, note attendance.Fact) (others []ui.Note, err e
 	}
 	for _, f := range all {
 		isOther := f.Kind() == attendance.NoteFact && f.ID != note.ID
-		if isOther && attendance.SetsLetters(f.Content) && facts.Sees(tx, f) {
+		if isOther && attendance.SetsCodes(f.Content) && facts.Sees(tx, f) {
 			others = append(others, plainNote(tx, f))
 		}
 	}
@@ -466,5 +466,5 @@ func isOnlyInBatch(m register.Member) bool {
 			inBatch = true
 		}
 	}
-	return inBatch && !m.HasCorrectedLetter
+	return inBatch && !m.HasCorrectedCode
 }

@@ -288,7 +288,7 @@ func (all leaveForms) addEnds(tx *access.Scope, d *ui.PersonDay) error {
 func movableEnd(tx *access.Scope, n attendance.Note) url.Values {
 	values := make(url.Values)
 	// Only approved leave, which sets attendance codes, has an end to move.
-	if !attendance.SetsLetters(n) {
+	if !attendance.SetsCodes(n) {
 		return values
 	}
 	mayEnd := func(last attendance.Day) bool {

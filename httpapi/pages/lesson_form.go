@@ -269,7 +269,7 @@ func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) {
 // has no leave yet. A pending request that the teacher cannot take back is shown like leave.
 func lessonSeat(seat lessons.Row) ui.Seat {
 	row := ui.Seat{
-		ID: seat.ID, Member: ui.Member{Name: seat.Name, Code: ui.Code(seat.Letter.String())},
+		ID: seat.ID, Member: ui.Member{Name: seat.Name, Code: ui.Code(seat.SessionCode.String())},
 		Was: formAnswers[seat.Answer], Why: string(ui.Absent), AbsentAs: ui.Code(seat.Mark.Code.String()),
 		Whys:      []string{string(ui.Absent), string(ui.Late), ui.NotPart},
 		IsUnknown: seat.Expected == attendance.ExpectUnknown,

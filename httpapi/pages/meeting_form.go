@@ -161,7 +161,7 @@ func addMeetingMembers(tx *access.Scope, draft lessons.Draft, members []uint64, 
 		row := ui.MeetingMember{ID: pupil.ID, Name: tx.NameInClass(pupil.ID, pupil.Name), Why: string(ui.Absent)}
 		if code := ui.Code(pupil.Mark.Code.String()); code.IsLeave() {
 			row.Away = code
-		} else if pupil.Letter == attendance.Absent {
+		} else if pupil.SessionCode == attendance.Absent {
 			row.Away = ui.Absent
 		}
 

@@ -48,11 +48,11 @@ func resendable[T any](kind formKind, save action[T]) action[T] {
 			return nil, err
 		}
 		if f.origin.User != r.User.ID { // Another user has signed in while an open tab retried.
-			return nil, access.ErrNoSession
+			return nil, access.ErrNoSignIn
 		}
 
 		isStored, err := kind.prepare(r, f)
-		if errors.Is(err, access.ErrNoSession) {
+		if errors.Is(err, access.ErrNoSignIn) {
 			return nil, err
 		}
 		if err != nil {
@@ -84,7 +84,7 @@ func readKeptForm(in *form) (*keptForm, error) {
 func (k formKind) prepare(r *request, f *keptForm) (isStored bool, _ error) {
 	_, err := r.Read(access.Strong, func(tx *access.Scope) error {
 		if school := f.text("origin_school"); school != "" && school != resend.SchoolOf(tx.ReadTx) {
-			return access.ErrNoSession // The form waits for a session in its own school.
+			return access.ErrNoSignIn // The form waits for a session in its own school.
 		}
 		// A form from the current history that was never saved needs no adaptation.
 		if f.receipt == 0 && f.origin.IsCurrent(tx.ReadTx) {

@@ -126,7 +126,7 @@ func (d directoryJSON) origins() (all []string) {
 // page of a paired device, where the browser would keep them after the user has signed out.
 func (d directoryJSON) encodeFor(r *auth.Request) (string, error) {
 	own, _ := r.PageOrigin()
-	if r.Caller != nil && len(d.origins()) > 0 && r.HasSession() != auth.IsPairedPath(r.HTTP.URL.Path) {
+	if r.Caller != nil && len(d.origins()) > 0 && r.HasSignIn() != auth.IsPairedPath(r.HTTP.URL.Path) {
 		var err error
 		if d.Tag, d.Token, err = r.NewFailoverToken(own); err != nil {
 			return "", err

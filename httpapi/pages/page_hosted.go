@@ -39,7 +39,7 @@ type OperatorFinding struct {
 
 // OperatorFindings returns all findings of the health status. The result is valid even with an error.
 func (s *Site) OperatorFindings(ctx context.Context) ([]OperatorFinding, error) {
-	v, err := s.Health.Verdict(ctx) // the health status: a list of findings, such as a full disk
+	v, err := s.Health.Status(ctx) // the health status: a list of findings, such as a full disk
 	if err != nil {
 		err = fmt.Errorf("cannot compute part of the health status: %w", err)
 	}

@@ -21,7 +21,7 @@ type idRange struct{ first, last uint64 }
 
 const (
 	maxPlainRanges = 100 // bytes; a longer text is packed
-	packedMark     = "~" // begins a packed text
+	packedPrefix   = "~" // begins a packed text
 	packedBase     = 62
 )
 
@@ -69,11 +69,11 @@ func (all idRanges) String() string {
 	if plain := strings.Join(parts, "."); len(plain) <= maxPlainRanges {
 		return plain
 	}
-	return packedMark + all.pack()
+	return packedPrefix + all.pack()
 }
 
 func parseRanges(text string) (all idRanges, ok bool) {
-	if packed, isPacked := strings.CutPrefix(text, packedMark); isPacked {
+	if packed, isPacked := strings.CutPrefix(text, packedPrefix); isPacked {
 		return unpackRanges(packed)
 	}
 

@@ -20,7 +20,7 @@ import (
 func (s *Site) signInRoutes() []auth.Route {
 	return []auth.Route{
 		post("/sign-in", access.Browsers, s.signInPage().form(s.signIn)).FromHome(),
-		part("/sign-in/again", access.Browsers, s.checkSession).FromHome(),
+		part("/sign-in/again", access.Browsers, s.checkSignInPage).FromHome(),
 		post("/sign-out", access.Browsers, s.signOut).ForRescue().FromHome(),
 	}
 }
@@ -53,16 +53,16 @@ func (s *Site) readSignIn(r *request, d *ui.SignIn) error {
 	return nil
 }
 
-// checkSession responds with 204 if the browser is signed in as the user in the query. Otherwise it sends the dialog
+// checkSignInPage responds with 204 if the browser is signed in as the user in the query. Otherwise it sends the dialog
 // in which that user signs in again. Pages request it before they submit a form. The dialog contains no personal data.
-func (s *Site) checkSession(r *auth.Request) error {
+func (s *Site) checkSignInPage(r *auth.Request) error {
 	q := readQuery(r.HTTP.URL.RawQuery, "user_id", "saves")
 	d := ui.SignInDialog{User: q.Number("user_id", 0, input.MaxID, 0), Saves: q.Flag("saves")}
 	if err := q.Done(); err != nil {
 		return err
 	}
 
-	if r.HasSession() && r.User.ID == d.User {
+	if r.HasSignIn() && r.User.ID == d.User {
 		return r.SendNothing()
 	}
 	return s.send(r, http.StatusOK, ui.TemplateOf(d), s.frame(r), d)
@@ -73,8 +73,8 @@ func (s *Site) checkSession(r *auth.Request) error {
 func onlyForViewer(do handler) handler {
 	return func(r *auth.Request) error {
 		viewer := r.HTTP.URL.Query().Get("viewer")
-		if viewer != "" && r.HasSession() && viewer != strconv.FormatUint(r.User.ID, 10) {
-			return access.ErrNoSession
+		if viewer != "" && r.HasSignIn() && viewer != strconv.FormatUint(r.User.ID, 10) {
+			return access.ErrNoSignIn
 		}
 		return do(r)
 	}
@@ -101,7 +101,7 @@ func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
 		return stay(http.StatusUnauthorized), nil
 	}
 
-	session, err := s.Auth.SignInOnly(r.Request.Request, onlyUser, login, secret)
+	signedIn, err := s.Auth.SignInOnly(r.Request.Request, onlyUser, login, secret)
 	if err != nil {
 		p := problem.Of(err)
 		text, known := signInErrors[p.Code]
@@ -119,7 +119,7 @@ func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
 	if onlyUser != 0 {
 		return (*request).SendNothing, nil
 	}
-	if s.Operator.Demo != nil && session.User.Role == attendance.Admin {
+	if s.Operator.Demo != nil && signedIn.User.Role == attendance.Admin {
 		return goTo(cmp.Or(d.Next, clusterPath)), nil
 	}
 	return goTo(cmp.Or(d.Next, firstPath)), nil

@@ -157,7 +157,7 @@ func (s *Site) frameWith(r *auth.Request, status cluster.Status) ui.Frame {
 	if r.HTTP.Method == http.MethodPost {
 		f.FormPage = s.formPage(r)
 	}
-	if r.HasSession() {
+	if r.HasSignIn() {
 		f.User = &ui.User{ID: r.User.ID, Name: r.User.Name, Role: r.User.Role.String(), NonTeaching: r.User.NonTeaching}
 		f.User.CalledName, f.User.Login = r.User.CalledName(), r.User.SignInName()
 		f.Nav = navigation[r.User.Role]
@@ -249,7 +249,7 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 	if view, ok := page.(ui.FramedPage); ok {
 		view.AdjustFrame(&f)
 	}
-	s.addVerdict(r, &f)
+	s.addHealth(r, &f)
 	return s.send(r, status, ui.TemplateOf(page), f, page)
 }
 

@@ -94,10 +94,10 @@ func indexOfOutage(p *ui.Pulse, all []ui.Warning) int {
 	})
 }
 
-// addVerdict adds the health status to an administrator's frame. A finding about an unfinished setup step, such as the
+// addHealth adds the health status to an administrator's frame. A finding about an unfinished setup step, such as the
 // backups, may last for weeks. It is therefore only a reminder, and stands in the page's content. All other findings
 // belong to the pulse, which refreshes itself.
-func (s *Site) addVerdict(r *auth.Request, f *ui.Frame) {
+func (s *Site) addHealth(r *auth.Request, f *ui.Frame) {
 	p := &f.Pulse
 	if !f.Admin() || p.OnlyTime && !p.ListsWarnings {
 		return
@@ -137,8 +137,8 @@ func (s *Site) addVerdict(r *auth.Request, f *ui.Frame) {
 }
 
 // findings returns the health status as the school sees it. A failure to compute it is one of its findings.
-func (s *Site) findings(r *auth.Request) health.Verdict {
-	v, err := s.Health.Verdict(r.Context())
+func (s *Site) findings(r *auth.Request) health.Status {
+	v, err := s.Health.Status(r.Context())
 	if err != nil {
 		s.Log.Error("cannot compute part of the health status", "request", r.ID, "error", err)
 	}
@@ -146,7 +146,7 @@ func (s *Site) findings(r *auth.Request) health.Verdict {
 }
 
 // warnings returns findings as pages show them. Without a readable state their dates are in UTC.
-func (s *Site) warnings(ctx context.Context, v health.Verdict) (all []ui.Warning) {
+func (s *Site) warnings(ctx context.Context, v health.Status) (all []ui.Warning) {
 	zone, hasGate := utc, true
 	if len(v) > 0 {
 		_, _ = s.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error { // A read error is itself a finding.

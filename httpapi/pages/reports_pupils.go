@@ -99,7 +99,7 @@ func (s *Site) readPupilTable(r *request, d *ui.PupilTable) error {
 		return showReportProgress(r, ui.ReportProgress{Progress: *progress})
 	}
 
-	r.days = t.Judged
+	r.days = t.Evaluated
 	d.Stale, d.Values = t.Fresh.Stale, typedDates(r, t.Days)
 	d.Counting = countingOn(t.Params, t.Today)
 	for _, f := range t.Limits.Fields() {
@@ -206,7 +206,7 @@ func addPupilRows(t *risk.Table, shown tableLink, choice partChoice, d *ui.Pupil
 		}
 		row := ui.PupilRow{ID: p.ID, Name: p.Name, Href: dayOf(p.ID, p.LastDay), Cells: slices.Clone(cells[1:])}
 		if p.IsAtRisk() {
-			row.Summons = address(summonsOf(p.ID), datesOf(t.Judged)...)
+			row.Summons = address(summonsOf(p.ID), datesOf(t.Evaluated)...)
 		}
 		d.Rows = append(d.Rows, row)
 	}

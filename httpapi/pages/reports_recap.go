@@ -46,7 +46,7 @@ func Language(tag string) sheet.Language {
 func readRecap(r *request, d *ui.Recap) error {
 	q, lang := r.query, langOf(r.Request)
 	all, choice := q.Flag("all"), r.readPartChoice()
-	start, letters := q.ID("start"), q.Flag("letters")
+	start, codes := q.ID("start"), q.Flag("letters")
 	var redirectTo, missingRollURL string
 	var sel recap.Selection
 	var list recap.List
@@ -85,14 +85,14 @@ func readRecap(r *request, d *ui.Recap) error {
 		if sel.View == recap.ReportCard && sel.GroupID == 0 { // Staff get no report card.
 			list.Sheets = slices.DeleteFunc(list.Sheets, recap.Sheet.IsOfStaff)
 		}
-		if !letters && r.status == http.StatusOK {
+		if !codes && r.status == http.StatusOK {
 			if list.Sheets, d.Clubs, err = withoutClubs(tx, list.Sheets, sel); err != nil {
 				return err
 			}
 		}
 		if len(list.Sheets) == 0 && len(d.Clubs) == 1 && !d.Parts.IsDivided() {
 			redirectTo = d.Clubs[0].Href
-		} else if !all && !letters && r.status == http.StatusOK {
+		} else if !all && !codes && r.status == http.StatusOK {
 			redirectTo, err = timesheetInstead(tx, sel, list, "did", d.Form.Done, "min_index", q.Text("min_index"))
 		}
 		if err == nil && len(list.Sheets) == 1 {
@@ -183,7 +183,7 @@ func readRecapPart(
 	if err != nil {
 		return list, parts, err
 	}
-	list.IsTooLarge = groups.People()*sel.Days.Len() > recap.MaxLetters // counts attendance codes
+	list.IsTooLarge = groups.People()*sel.Days.Len() > recap.MaxCodes // counts attendance codes
 	if sel.View == recap.ReportCard {
 		groups = slices.DeleteFunc(groups, func(e recap.Entry) bool { return e.IsOfStaff })
 	}

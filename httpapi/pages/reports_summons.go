@@ -52,7 +52,7 @@ func (s *Site) readSummons(r *request, d *ui.Summons) error {
 		if err != nil {
 			return err
 		}
-		r.days = letter.Judged
+		r.days = letter.Evaluated
 		d.Warning = recap.Warning(missing.On(r.days), lang)
 		fillSummons(d, letter, lang)
 		d.Today, d.Values = tx.Today().Time(), summonsValues(q, letter, tx.Today())
@@ -151,8 +151,8 @@ func fillSummons(d *ui.Summons, letter risk.Summons, lang ui.Lang) {
 	u = u.WithoutPlaceholders()
 	d.NIS, d.NISN = u.NIS, u.NISN
 	d.Class, d.Guardians = letter.Class, letter.Guardians
-	d.Month = dayOf(u.ID, letter.Judged.Until-1)
-	d.Dates = ui.Dates{First: letter.Judged.Since.Time(), Last: (letter.Judged.Until - 1).Time()}
+	d.Month = dayOf(u.ID, letter.Evaluated.Until-1)
+	d.Dates = ui.Dates{First: letter.Evaluated.Since.Time(), Last: (letter.Evaluated.Until - 1).Time()}
 	d.Totals, d.NotTaken = uiMisses(letter.Totals, lang), letter.NotTaken.Dates(lang)
 	unlessZero := func(n attendance.Halves) string {
 		if n == 0 {

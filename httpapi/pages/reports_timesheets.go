@@ -124,7 +124,7 @@ func readTimesheetPart(
 	describe := func(u attendance.User) section { return section{u.Name, 1 + sel.Days.Len()/daysPerSlip} }
 	return timesheet.ReadPart(r.Context(), tx, sel, func(users []attendance.User) []attendance.User {
 		if sel.View == timesheet.DaysView {
-			d.TooLarge = len(users)*sel.Days.Len() > recap.MaxLetters
+			d.TooLarge = len(users)*sel.Days.Len() > recap.MaxCodes
 			users, d.Parts = choosePart(choice, users, describe, timesheetsPath, timesheetParams(sel)...)
 		}
 		return users
@@ -196,7 +196,7 @@ func linkTimesheets(sel timesheet.Selection, d *ui.Timesheets) {
 		d.All = timesheetsOf(other)
 	}
 	if sel.GroupID != 0 && sel.IsMonth() {
-		d.Letters = recapOf(recap.Selection{GroupID: sel.GroupID, Days: sel.Days, View: recap.Days}, "letters", "true")
+		d.Codes = recapOf(recap.Selection{GroupID: sel.GroupID, Days: sel.Days, View: recap.Days}, "letters", "true")
 	}
 }
 

@@ -51,7 +51,7 @@ func standInPathFor(tx *access.Scope, f attendance.Fact, back string) (string, e
 	n, _ := f.Content.(attendance.Note)
 	classes, err := facts.ClassesToCover(tx, n)
 	// The page needs a class to cover, and the setting that lets the principal name stand-ins.
-	if err != nil || len(classes) == 0 || !settings.WiderRights.IsOn(tx.ReadTx) {
+	if err != nil || len(classes) == 0 || !settings.WiderPermissions.IsOn(tx.ReadTx) {
 		return "", err
 	}
 	coming := n.Runs().Within(tx.Today().Onwards())
@@ -118,7 +118,7 @@ func readStandIn(r *request, d *ui.StandIn) error {
 			return err
 		}
 		// Preselect the best candidate, unless she is on leave herself. Letter is her attendance code, if it is known.
-		all[0].Picked = all[0].Letter == "" || all[0].IsThere
+		all[0].Picked = all[0].Code == "" || all[0].IsThere
 		keepCandidate(all, d.Values.Get("user_id"))
 		d.Candidates, d.Others = all[:min(len(all), maxCandidates)], all[min(len(all), maxCandidates):]
 		return nil
@@ -181,7 +181,7 @@ func readCandidates(tx *access.Scope, class uint64, day attendance.Day) (all []u
 	}
 
 	rank := func(c ui.Candidate) int {
-		isOnLeave := c.Letter != "" && !c.IsThere
+		isOnLeave := c.Code != "" && !c.IsThere
 		hasClass := len(c.Classes)+len(c.Covered) > 0
 		return 4*oneIf(isOnLeave) + 2*oneIf(!c.IsThere) + oneIf(hasClass) // Each weight exceeds the sum of the rest.
 	}
@@ -206,16 +206,16 @@ func readCandidate(tx *access.Scope, u attendance.User, day attendance.Day) (ui.
 	if err != nil {
 		return c, err
 	}
-	marks := person.Verdict(day).Marks // Her attendance, with one element for each session.
+	marks := person.Result(day).Marks // Her attendance, with one element for each session.
 	if len(marks) == 0 {
 		return c, nil
 	}
 	switch m := marks[0]; m.Code {
 	case attendance.Present, attendance.Late:
-		c.Letter, c.IsThere = attendance.Present.String(), true
+		c.Code, c.IsThere = attendance.Present.String(), true
 		c.ArrivedAt = siteZone(tx.Params().Zone).local(m.ArrivedAt)
 	case attendance.Sick, attendance.Excused, attendance.OnDuty:
-		c.Letter = m.Code.String()
+		c.Code = m.Code.String()
 	case attendance.NotYet, attendance.Absent, attendance.Unknown:
 		c.IsAwaited = day == tx.Today()
 	}

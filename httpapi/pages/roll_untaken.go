@@ -294,7 +294,7 @@ func readUntakenStaff(tx *access.Scope, report timesheet.Report, departments []a
 		for _, s := range report.Sheets {
 			for _, d := range s.Days {
 				if s.ID != tx.Viewer.ID && slices.Contains(d.Groups, g.ID) {
-					unknown.Add(d.Date, d.Letters())
+					unknown.Add(d.Date, d.Codes())
 				}
 			}
 		}

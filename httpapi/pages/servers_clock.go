@@ -25,10 +25,10 @@ func (s *Site) clockRoutes() []auth.Route {
 	return []auth.Route{
 		get(clockPath, access.Admins, p.show),
 		post(clockPath, access.Admins, p.form(s.setClock)),
-		post(clockPath+"/shift", access.Admins, p.form(acceptShift)),
-		post(clockPath+"/count", access.Admins, p.form(s.countShift)),
-		post(clockPath+"/leave", access.Admins, p.form(declineShift)),
-		post(clockPath+"/suggest", access.Admins, p.form(suggestShift)),
+		post(clockPath+"/shift", access.Admins, p.form(acceptTimeCorrection)),
+		post(clockPath+"/count", access.Admins, p.form(s.countTimeCorrection)),
+		post(clockPath+"/leave", access.Admins, p.form(declineTimeCorrection)),
+		post(clockPath+"/suggest", access.Admins, p.form(suggestTimeCorrection)),
 	}
 }
 
@@ -54,13 +54,13 @@ func (s *Site) readClock(r *request, d *ui.ClockPage) error {
 		}
 
 		// List the proposed corrections. By is the amount of a correction, or 0 if the amount is unknown.
-		offers, running, err := admin.ShiftOffers(tx.ReadTx)
+		offers, running, err := admin.TimeCorrectionOffers(tx.ReadTx)
 		if err != nil {
 			return err
 		}
 		d.Running = running
 		for _, o := range offers {
-			d.Offers = append(d.Offers, ui.ShiftOffer{
+			d.Offers = append(d.Offers, ui.TimeCorrectionOffer{
 				ID: o.ID(), CheckIns: o.CheckIns, Changes: o.Changes, Rolls: o.Rolls, Lessons: o.Lessons,
 				BeforeRestart: o.BeforeRestart, IsUnknown: o.By == 0,
 				Earliest: zone.local(o.Earliest), Latest: zone.local(o.Latest), Really: zone.local(o.Earliest + o.By),
@@ -68,25 +68,27 @@ func (s *Site) readClock(r *request, d *ui.ClockPage) error {
 		}
 
 		// Preview the corrections of a known amount, unless the submitted form has a preview or it would take too long.
-		proposed := slices.DeleteFunc(offers, func(o admin.ShiftOffer) bool { return o.By == 0 })
+		proposed := slices.DeleteFunc(offers, func(o admin.TimeCorrectionOffer) bool { return o.By == 0 })
 		if len(proposed) > 0 && d.Previews == nil && admin.IsPreviewQuick(tx.ReadTx) {
-			d.Previews = s.previewShifts(r, tx, proposed...)
+			d.Previews = s.previewTimeCorrections(r, tx, proposed...)
 		}
 		return nil
 	})
 }
 
-// previewShifts counts the attendance codes that each proposed time correction would change. An error only marks the
-// previews as failed, because the administrator must still be able to answer.
-func (s *Site) previewShifts(r *request, tx *access.Scope, offers ...admin.ShiftOffer) map[string]*ui.ShiftPreview {
+// previewTimeCorrections counts the attendance codes that each proposed time correction would change. An error only
+// marks the previews as failed, because the administrator must still be able to answer.
+func (s *Site) previewTimeCorrections(
+	r *request, tx *access.Scope, offers ...admin.TimeCorrectionOffer,
+) map[string]*ui.TimeCorrectionPreview {
 	changes, err := s.previewer.Count(r.Context(), tx, offers, s.Node.Status().MinFree)
 	if err != nil {
 		s.Log.Warn("cannot preview a time correction", "request", r.ID, "error", err)
 	}
 
-	previews := make(map[string]*ui.ShiftPreview)
+	previews := make(map[string]*ui.TimeCorrectionPreview)
 	for _, o := range offers {
-		p := &ui.ShiftPreview{Really: siteZone(tx.Params().Zone).local(o.Suggested()), HasFailed: err != nil}
+		p := &ui.TimeCorrectionPreview{Really: siteZone(tx.Params().Zone).local(o.Suggested()), HasFailed: err != nil}
 		for _, c := range changes[o.ID()] {
 			p.Total += c.Count
 			p.Changes = append(p.Changes, ui.CodeChange{From: c.From.String(), To: c.To.String(), Count: c.Count})
@@ -96,9 +98,9 @@ func (s *Site) previewShifts(r *request, tx *access.Scope, offers ...admin.Shift
 	return previews
 }
 
-// countShift previews the time correction in the form: it counts the attendance codes that would change. It stores
-// nothing.
-func (s *Site) countShift(r *request, in *form, d *ui.ClockPage) (next, error) {
+// countTimeCorrection previews the time correction in the form: it counts the attendance codes that would change. It
+// stores nothing.
+func (s *Site) countTimeCorrection(r *request, in *form, d *ui.ClockPage) (next, error) {
 	first, err := readMoment(r, in, "really")
 	if err != nil {
 		return nil, err
@@ -108,14 +110,16 @@ func (s *Site) countShift(r *request, in *form, d *ui.ClockPage) (next, error) {
 		if err != nil {
 			return err
 		}
-		if offer.Shift, err = offer.Answer(first, tx.Now()); err != nil {
+		if offer.TimeCorrection, err = offer.Answer(first, tx.Now()); err != nil {
 			return err
 		}
-		if offer.State == attendance.ShiftDeclined { // The form has the stored time, so nothing would move.
-			d.Previews = map[string]*ui.ShiftPreview{offer.ID(): {Really: siteZone(tx.Params().Zone).local(first)}}
+		if offer.State == attendance.TimeCorrectionDeclined { // The form has the stored time, so nothing would move.
+			d.Previews = map[string]*ui.TimeCorrectionPreview{
+				offer.ID(): {Really: siteZone(tx.Params().Zone).local(first)},
+			}
 			return nil
 		}
-		d.Previews = s.previewShifts(r, tx, offer)
+		d.Previews = s.previewTimeCorrections(r, tx, offer)
 		return nil
 	})
 }
@@ -158,20 +162,22 @@ func readGivenTime(r *request, in *form) (admin.Given, error) {
 	return given, nil
 }
 
-func acceptShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
+func acceptTimeCorrection(r *request, in *form, _ *ui.ClockPage) (next, error) {
 	first, err := readMoment(r, in, "really")
 	if err != nil {
 		return nil, err
 	}
-	return answerShift(r, in, first)
+	return answerTimeCorrection(r, in, first)
 }
 
-func declineShift(r *request, in *form, _ *ui.ClockPage) (next, error) { return answerShift(r, in, 0) }
+func declineTimeCorrection(r *request, in *form, _ *ui.ClockPage) (next, error) {
+	return answerTimeCorrection(r, in, 0)
+}
 
-// answerShift accepts the proposed correction in the form, or declines it if first is 0. first is the real time of the
-// earliest affected entry.
-func answerShift(r *request, in *form, first attendance.Millis) (next, error) {
-	moves, err := admin.AnswerShift(r.Context(), r.Caller, in.key, in.text("offer"), first)
+// answerTimeCorrection accepts the proposed correction in the form, or declines it if first is 0. first is the real
+// time of the earliest affected entry.
+func answerTimeCorrection(r *request, in *form, first attendance.Millis) (next, error) {
+	moves, err := admin.AnswerTimeCorrection(r.Context(), r.Caller, in.key, in.text("offer"), first)
 	if err != nil {
 		return nil, err
 	}
@@ -181,8 +187,9 @@ func answerShift(r *request, in *form, first attendance.Millis) (next, error) {
 	return done(clockPath, "shift_declined").naming(details{at: first}), nil
 }
 
-// suggestShift proposes a time correction for the data in the form's time range, including the range's last minute.
-func suggestShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
+// suggestTimeCorrection proposes a time correction for the data in the form's time range, including the range's last
+// minute.
+func suggestTimeCorrection(r *request, in *form, _ *ui.ClockPage) (next, error) {
 	from, errFrom := readMoment(r, in, "dated_from")
 	until, err := readMoment(r, in, "dated_until")
 	if err := cmp.Or(errFrom, err); err != nil {
@@ -190,5 +197,5 @@ func suggestShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
 	}
 	dated := attendance.Span{From: from, Until: until + 60_000} // One minute, in milliseconds.
 	then := done(clockPath, "shift_suggested").naming(details{at: from})
-	return then, admin.SuggestShift(r.Context(), r.Caller, in.key, dated)
+	return then, admin.SuggestTimeCorrection(r.Context(), r.Caller, in.key, dated)
 }

@@ -20,7 +20,7 @@ import (
 
 // A school that runs hadir on a single PC has no use for Raft terms and elections. Its status page shows four plain
 // checks instead: whether check-ins are saved, the disk, the clock and the backups. It also lists the findings, which
-// are the problems that package health has detected. A health.Verdict is a list of findings.
+// are the problems that package health has detected. A health.Status is a list of findings.
 
 // pcFindings maps the key of a health finding to its variant for a school with a single PC. The usual texts name a
 // server, or refer to the Servers page.
@@ -32,8 +32,8 @@ var pcFindings = map[string]string{
 }
 
 // forSinglePC returns each finding once, in its variant for a single PC.
-func forSinglePC(v health.Verdict) health.Verdict {
-	var renamed health.Verdict
+func forSinglePC(v health.Status) health.Status {
+	var renamed health.Status
 	for _, f := range v {
 		f.Key = cmp.Or(pcFindings[f.Key], f.Key)
 		if !renamed.Has(f.Key) {
@@ -96,7 +96,7 @@ func (s *Site) readPCState(r *request, d *ui.SinglePC) (siteZone, error) {
 }
 
 // pcWarnings returns the findings, each with a link only if that leads to another page which the user may open.
-func (s *Site) pcWarnings(r *auth.Request, v health.Verdict) []ui.Warning {
+func (s *Site) pcWarnings(r *auth.Request, v health.Status) []ui.Warning {
 	all := s.warnings(r.Context(), forSinglePC(v))
 	for i, w := range all {
 		mayOpen := r.Kind() == access.Admin || strings.HasPrefix(w.Href, guide.Path) // Anyone may read the guide.
@@ -107,14 +107,14 @@ func (s *Site) pcWarnings(r *auth.Request, v health.Verdict) []ui.Warning {
 	return all
 }
 
-func checkOfCheckIns(v health.Verdict) ui.Check {
+func checkOfCheckIns(v health.Status) ui.Check {
 	if v.Level() == health.Stopping {
 		return ui.Check{State: "stopped", Tone: "bad"}
 	}
 	return ui.Check{State: "saved", Tone: "good"}
 }
 
-func checkOfDisk(v health.Verdict, n cluster.NodeStatus) ui.Check {
+func checkOfDisk(v health.Status, n cluster.NodeStatus) ui.Check {
 	switch {
 	case n.DiskLow:
 		return ui.Check{State: "full", Tone: "bad"}

@@ -43,7 +43,7 @@ type markJSON struct {
 	Leave        attendance.Minute `json:"leave_minutes,omitzero"`
 }
 
-func jsonDay(d register.JudgedDay) dayJSON {
+func jsonDay(d register.EvaluatedDay) dayJSON {
 	out := dayJSON{d.UserID, d.Day.String(), make([]markJSON, len(d.Marks)), web.Time(d.NextChange), d.Pending}
 	for i, m := range d.Marks {
 		out.Sessions[i] = markJSON{
@@ -56,7 +56,7 @@ func jsonDay(d register.JudgedDay) dayJSON {
 
 func (a *API) getDays(r *auth.Request) error {
 	q := r.FreshQuery(register.DaysParams...)
-	var page []register.JudgedDay
+	var page []register.EvaluatedDay
 	var next uint64
 	var days register.Days
 	missing := r.Incomplete()

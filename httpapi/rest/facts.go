@@ -29,11 +29,11 @@ func factRoutes() (table []auth.Route) {
 		c, all := collection{k}, "/"+k.Collection
 		one := all + "/{id}"
 		table = append(table,
-			get(all, k.Rights.List, c.list),
-			post(all, k.Rights.Create, c.post),
-			get(one, k.Rights.Get, c.get),
-			patch(one, k.Rights.Change, c.patch),
-			del(one, k.Rights.Delete, c.delete),
+			get(all, k.Permissions.List, c.list),
+			post(all, k.Permissions.Create, c.post),
+			get(one, k.Permissions.Get, c.get),
+			patch(one, k.Permissions.Change, c.patch),
+			del(one, k.Permissions.Delete, c.delete),
 		)
 	}
 	table = append(table, post("/roll-calls", access.Staff.About(access.OneGroup), postRollCall))

@@ -20,8 +20,8 @@ import (
 func (a *API) gatewayRoutes() []auth.Route {
 	return []auth.Route{
 		get("/gateway", access.Admins, a.getGateway),
-		put("/gateway", access.Admins, a.putGateway).ForSessions(),
-		del("/gateway", access.Admins, a.deleteGateway).ForSessions(),
+		put("/gateway", access.Admins, a.putGateway).ForSignIns(),
+		del("/gateway", access.Admins, a.deleteGateway).ForSignIns(),
 		post("/gateway/trial", access.Admins, a.postGatewayTrial),
 	}
 }

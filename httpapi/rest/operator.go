@@ -163,11 +163,11 @@ type exportListJSON struct {
 
 type exportTargetJSON struct {
 	live.ExportNumbers
-	Kind      string             `json:"kind"`
-	Connected bool               `json:"connected"`
-	LastError *exportFailureJSON `json:"last_error"`
-	Events    []exportParkedJSON `json:"parked_events"`
-	Mark      uint64             `json:"mark"` // the replicated copy of the watermark, which may lag
+	Kind            string             `json:"kind"`
+	Connected       bool               `json:"connected"`
+	LastError       *exportFailureJSON `json:"last_error"`
+	Events          []exportParkedJSON `json:"parked_events"`
+	StoredWatermark uint64             `json:"mark"` // the replicated copy of the watermark, which may lag
 }
 
 type exportFailureJSON struct {
@@ -194,7 +194,8 @@ func (a *API) getExport(r *auth.Request) error {
 	out := exportListJSON{Items: []exportTargetJSON{}}
 	for _, s := range list {
 		item := exportTargetJSON{
-			ExportNumbers: live.ExportNumbersOf(s), Kind: string(s.Kind), Connected: s.Connected, Events: []exportParkedJSON{}, Mark: s.Mark,
+			ExportNumbers: live.ExportNumbersOf(s), Kind: string(s.Kind), Connected: s.Connected,
+			Events: []exportParkedJSON{}, StoredWatermark: s.StoredWatermark,
 		}
 		if f := s.LastError; f != nil {
 			item.LastError = &exportFailureJSON{web.TimeOf(f.At), string(f.Reason), f.Detail}

@@ -212,8 +212,8 @@ func (a *API) postUserRemoval(r *auth.Request) error {
 
 func (a *API) postErase(r *auth.Request) error { return actByID(r, people.EraseUser) }
 
-func (a *API) deleteUser(r *auth.Request) error         { return actByID(r, people.DeactivateUser) }
-func (a *API) deleteUserSessions(r *auth.Request) error { return actByID(r, people.EndSessions) }
+func (a *API) deleteUser(r *auth.Request) error        { return actByID(r, people.DeactivateUser) }
+func (a *API) deleteUserSignIns(r *auth.Request) error { return actByID(r, people.EndSignIns) }
 
 // actByID is like act, for a change to the object whose id is in the path.
 func actByID(r *auth.Request, change func(ctx context.Context, c *access.Caller, key string, id uint64) error) error {
@@ -245,7 +245,7 @@ func (a *API) postUserPassword(r *auth.Request) error {
 	if s.Token == "" { // Only users who change their own password get a new session.
 		return r.SendNothing()
 	}
-	return r.SendJSON(http.StatusOK, jsonSession(s))
+	return r.SendJSON(http.StatusOK, jsonSignIn(s))
 }
 
 // groupJSON is a group with all its members and teachers. These lists are never truncated; a page contains fewer groups

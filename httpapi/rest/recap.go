@@ -167,18 +167,18 @@ func jsonSheet(printed recap.Sheet) sheetJSON {
 			out.Rows[i].Minutes = new(minutesJSON(row.Minutes))
 		}
 		if s.View == recap.Days {
-			out.Rows[i].Days = jsonLetters(row.Days)
+			out.Rows[i].Days = jsonCodes(row.Days)
 		}
 	}
 	return out
 }
 
-// jsonLetters returns the attendance codes (letters) of each day's sessions.
-func jsonLetters(days []attendance.Letters) [][]string {
+// jsonCodes returns the attendance codes (letters) of each day's sessions.
+func jsonCodes(days []attendance.DayCodes) [][]string {
 	out := make([][]string, len(days))
 	for i, day := range days {
 		out[i] = []string{}
-		for _, code := range day.Codes() {
+		for _, code := range day.Unpadded() {
 			out[i] = append(out[i], code.String())
 		}
 	}

@@ -166,16 +166,16 @@ func del(path string, access access.Access, do handler) auth.Route {
 //   - AboutMachine: the route is about the servers, so a school that an operator hosts does not have it.
 //   - ForFailover: the pages of the school's other servers may use the route when their own server fails.
 //   - ForRescue: the route can end sessions, so it works even if a thief has used up the user's rate limit.
-//   - ForSessions: the route needs a user's session, and refuses an API token.
+//   - ForSignIns: the route needs a user's session, and refuses an API token.
 func (a *API) Routes() []auth.Route {
 	subscribe := get("/stream", access.SignedIn, a.Live.Subscribe).ForFailover()
 	subscribe.Ticket = true // A ticket in the query may replace the session.
 
 	table := []auth.Route{
-		post("/session", access.Anyone, a.postSession).FromHome(),
-		get("/session", access.SignedIn.About(access.Self), a.getSession).FromHome(),
-		del("/session", access.SignedIn.About(access.Self), a.deleteSession).ForRescue().ForSessions().FromHome(),
-		del("/sessions", access.Admins, a.deleteSessions).ForRescue().ForSessions(),
+		post("/session", access.Anyone, a.postSignIn).FromHome(),
+		get("/session", access.SignedIn.About(access.Self), a.getSignIn).FromHome(),
+		del("/session", access.SignedIn.About(access.Self), a.deleteSignIn).ForRescue().ForSignIns().FromHome(),
+		del("/sessions", access.Admins, a.deleteSignIns).ForRescue().ForSignIns(),
 
 		post("/checkins", access.Registrars.About(access.Person), a.postCheckIn).ForCheckIn().FromHome().ForFailover(),
 		get("/checkins/{key}", access.Registrars.About(access.Person), a.getCheckIn).FromHome().ForFailover(),
@@ -211,9 +211,9 @@ func (a *API) Routes() []auth.Route {
 		put("/users/{id}/identifiers/{kind}", access.Admins, a.putIdentifier),
 		del("/users/{id}/identifiers/{kind}", access.Admins, a.deleteIdentifier),
 		post("/users/{id}/password", access.Themselves.About(access.Person), a.postUserPassword).ForRescue(),
-		get("/users/{id}/sessions", access.Themselves.About(access.Person), a.getUserSessions),
-		del("/users/{id}/sessions", access.Themselves.About(access.Person), a.deleteUserSessions),
-		del("/users/{id}/sessions/{session}", access.Themselves.About(access.Person), a.deleteUserSession),
+		get("/users/{id}/sessions", access.Themselves.About(access.Person), a.getUserSignIns),
+		del("/users/{id}/sessions", access.Themselves.About(access.Person), a.deleteUserSignIns),
+		del("/users/{id}/sessions/{session}", access.Themselves.About(access.Person), a.deleteUserSignIn),
 		get("/groups", access.Staff.About(access.People), a.getGroups),
 		post("/groups", access.Admins, a.postGroup),
 		post("/groups/promote", access.Admins, a.postPromote), // before {id}, which would match

@@ -13,7 +13,7 @@ import (
 
 // This file serves sign-in sessions: signing in and out, listing and ending a user's sessions, and stream tickets.
 
-type sessionJSON struct {
+type signInJSON struct {
 	Token     string   `json:"token,omitempty"`
 	ExpiresAt web.Time `json:"expires_at"`
 	User      userJSON `json:"user"`
@@ -21,11 +21,11 @@ type sessionJSON struct {
 	MustChangePassword bool `json:"must_change_password,omitempty"`
 }
 
-func jsonSession(s auth.SignIn) sessionJSON {
-	return sessionJSON{s.Token, web.Time(s.Expires), jsonUser(s.User), s.MustChangePassword}
+func jsonSignIn(s auth.SignIn) signInJSON {
+	return signInJSON{s.Token, web.Time(s.Expires), jsonUser(s.User), s.MustChangePassword}
 }
 
-func (a *API) postSession(r *auth.Request) error {
+func (a *API) postSignIn(r *auth.Request) error {
 	in := r.ReadJSON()
 	login, hasLogin := in.Text("login", auth.MaxLogin)
 	email, hasEmail := in.Text("email", auth.MaxLogin)
@@ -40,15 +40,15 @@ func (a *API) postSession(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	return r.SendJSON(http.StatusOK, jsonSession(s))
+	return r.SendJSON(http.StatusOK, jsonSignIn(s))
 }
 
-func (a *API) getSession(r *auth.Request) error {
+func (a *API) getSignIn(r *auth.Request) error {
 	s := auth.SignIn{User: r.User, Expires: r.Expires, MustChangePassword: r.MustChangePassword()}
-	return r.SendJSON(http.StatusOK, jsonSession(s))
+	return r.SendJSON(http.StatusOK, jsonSignIn(s))
 }
 
-func (a *API) deleteSession(r *auth.Request) error {
+func (a *API) deleteSignIn(r *auth.Request) error {
 	q := r.Query("everywhere")
 	everywhere := q.Flag("everywhere")
 	if err := q.Done(); err != nil {
@@ -60,8 +60,8 @@ func (a *API) deleteSession(r *auth.Request) error {
 	return act(r, r.SignOut)
 }
 
-// deleteSessions signs out all users. It requires the parameter everybody=true as a confirmation.
-func (a *API) deleteSessions(r *auth.Request) error {
+// deleteSignIns signs out all users. It requires the parameter everybody=true as a confirmation.
+func (a *API) deleteSignIns(r *auth.Request) error {
 	q := r.Query("everybody")
 	if !q.Flag("everybody") {
 		q.Wrong("everybody", invalid.Choice, "true")
@@ -72,7 +72,7 @@ func (a *API) deleteSessions(r *auth.Request) error {
 	return act(r, func(key string) error { return r.SignOutAll(r.Context(), key) })
 }
 
-type listedSessionJSON struct {
+type listedSignInJSON struct {
 	ID        string   `json:"id"`
 	Device    string   `json:"device"`
 	CreatedAt web.Time `json:"created_at"`
@@ -82,32 +82,32 @@ type listedSessionJSON struct {
 	FromOutside bool `json:"from_outside,omitempty"` // The user signed in from outside the school's network.
 }
 
-func (a *API) getUserSessions(r *auth.Request) error {
+func (a *API) getUserSignIns(r *auth.Request) error {
 	user, err := r.PathID()
 	if err != nil {
 		return err
 	}
-	return sendList(r, r.FreshQuery(), func(scope *access.Scope, page *web.List[listedSessionJSON]) (string, error) {
-		sessions, err := r.Sessions(scope, user)
+	return sendList(r, r.FreshQuery(), func(scope *access.Scope, page *web.List[listedSignInJSON]) (string, error) {
+		signIns, err := r.SignIns(scope, user)
 		if err != nil {
 			return "", err
 		}
-		for _, s := range sessions {
-			page.Items = append(page.Items, listedSessionJSON{
+		for _, s := range signIns {
+			page.Items = append(page.Items, listedSignInJSON{
 				ID: s.ID.String(), Device: s.Device, CreatedAt: web.Time(s.Issued), ExpiresAt: web.Time(s.Expires),
-				Current: s.Current, FromOutside: access.MarksOf(s.ID).FromOutside,
+				Current: s.Current, FromOutside: access.FlagsOf(s.ID).FromOutside,
 			})
 		}
 		return "", nil
 	})
 }
 
-func (a *API) deleteUserSession(r *auth.Request) error {
+func (a *API) deleteUserSignIn(r *auth.Request) error {
 	user, err := r.PathID()
 	if err != nil {
 		return err
 	}
-	return act(r, func(key string) error { return r.EndSession(key, user, r.Var("session")) })
+	return act(r, func(key string) error { return r.EndSignIn(key, user, r.Var("session")) })
 }
 
 type ticketJSON struct {

@@ -104,8 +104,8 @@ func (a *Audience) sameAs(b *Audience) bool {
 		maps.EqualFunc(a.Days, b.Days, slices.Equal)
 }
 
-// Rights identifies the users whose permissions an event may have changed. The zero value identifies no user.
-type Rights struct {
+// Permissions identifies the users whose permissions an event may have changed. The zero value identifies no user.
+type Permissions struct {
 	Everyone bool
 	Groups   bool     // all users who are responsible for groups
 	Users    []uint64 // individual users

@@ -50,13 +50,13 @@ type client struct {
 	recheck  atomic.Uint64            // newest event that may have changed its permissions
 
 	// Written by the flush. Times are those of Hub.now.
-	position atomic.Uint64 // newest event that was sent or filtered out
-	lastSent atomic.Uint64 // seq of the last event or mark
-	markedAt atomic.Int64  // time of the last mark, or of the hello
-	pingedAt atomic.Int64  // time of the last ping
-	started  atomic.Bool   // hello was sent
-	caughtUp atomic.Bool   // it once was within MaxBehind of the newest event
-	writing  atomic.Bool   // a blocking write is in progress
+	position       atomic.Uint64 // newest event that was sent or filtered out
+	lastSent       atomic.Uint64 // seq of the last event or mark
+	positionSentAt atomic.Int64  // time of the last mark, or of the hello
+	pingedAt       atomic.Int64  // time of the last ping
+	started        atomic.Bool   // hello was sent
+	caughtUp       atomic.Bool   // it once was within MaxBehind of the newest event
+	writing        atomic.Bool   // a blocking write is in progress
 
 	// Written by readLoop.
 	pongAt    atomic.Int64 // time of the last pong
@@ -80,7 +80,7 @@ type client struct {
 // todo contains the pending output of a client, other than events and topic states.
 type todo struct {
 	messages [][]byte // frames
-	mark     bool
+	position bool
 	ping     bool
 	pong     []byte // payload of the client's ping; nil for none
 	close    *closeStatus
@@ -195,7 +195,7 @@ func (c *client) check(now time.Duration, wall time.Time, head uint64) {
 		c.enqueue(func(t *todo) { t.ping = true })
 		due = true
 	}
-	if due || c.filtered() && head > c.lastSent.Load() && since(&c.markedAt) >= l.MarkEvery {
+	if due || c.filtered() && head > c.lastSent.Load() && since(&c.positionSentAt) >= l.PositionEvery {
 		c.wake()
 	}
 }

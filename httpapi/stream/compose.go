@@ -51,7 +51,7 @@ func (c *client) compose(out *output, t *todo) *closeStatus {
 		if !started { // Only control frames may precede the hello, so put the rest back.
 			c.enqueue(func(later *todo) {
 				later.messages = append(t.messages, later.messages...)
-				later.mark = later.mark || t.mark
+				later.position = later.position || t.position
 			})
 			c.addControl(out, t)
 			return nil
@@ -61,13 +61,13 @@ func (c *client) compose(out *output, t *todo) *closeStatus {
 	if epoch, _ := c.hub.log.head(); epoch != c.epoch {
 		return &closeStatus{Lost, historyChanged}
 	}
-	if status := c.refreshRights(out); status != nil {
+	if status := c.refreshPermissions(out); status != nil {
 		return status
 	}
 	if status := c.addEvents(out); status != nil {
 		return status
 	}
-	c.addMark(out, t.mark)
+	c.addPosition(out, t.position)
 	c.addStates(out)
 	for _, frame := range t.messages {
 		out.add(frame)
@@ -140,7 +140,7 @@ func (c *client) resume(out *output) (bool, *closeStatus) {
 	c.position.Store(seq)
 	c.lastSent.Store(seq)
 	c.started.Store(true)
-	c.markedAt.Store(int64(h.now()))
+	c.positionSentAt.Store(int64(h.now()))
 	h.started(c)
 	if p != nil && c.sub.Topics.Has(Progress) && h.cfg.Resumed != nil {
 		h.cfg.Resumed(c.user)
@@ -166,8 +166,8 @@ func hello(node, epoch string, seq uint64, reset string) []byte {
 	return text
 }
 
-// refreshRights reads the client's permissions again if an event may have changed them.
-func (c *client) refreshRights(out *output) *closeStatus {
+// refreshPermissions reads the client's permissions again if an event may have changed them.
+func (c *client) refreshPermissions(out *output) *closeStatus {
 	due, have := c.recheck.Load(), c.audience.Load()
 	if due <= have.AsOf && have.Epoch == c.epoch {
 		return nil
@@ -249,17 +249,17 @@ func (c *client) addEvents(out *output) *closeStatus {
 	return nil
 }
 
-// addMark adds a mark if the client has asked for one, or if one is due because events were
+// addPosition adds a mark if the client has asked for one, or if one is due because events were
 // filtered out.
-func (c *client) addMark(out *output, asked bool) {
+func (c *client) addPosition(out *output, asked bool) {
 	now := c.hub.now()
 	pos := out.next - 1
 	due := c.filtered() && pos > max(c.lastSent.Load(), out.last) &&
-		now-time.Duration(c.markedAt.Load()) >= c.hub.cfg.Limits.MarkEvery
+		now-time.Duration(c.positionSentAt.Load()) >= c.hub.cfg.Limits.PositionEvery
 	if asked || due {
 		out.addText(numbered("mark", pos))
 		out.last = pos
-		c.markedAt.Store(int64(now))
+		c.positionSentAt.Store(int64(now))
 	}
 }
 

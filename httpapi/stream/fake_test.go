@@ -58,7 +58,7 @@ func (s *fakeSource) Current(time.Time) bool {
 }
 
 // add appends an event to the history and applies it.
-func (s *fakeSource) add(user uint64, r Rights) uint64 {
+func (s *fakeSource) add(user uint64, r Permissions) uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	e := newEvent(uint64(len(s.events))+1, user, r)
@@ -73,8 +73,10 @@ func (s *fakeSource) set(f func()) {
 	f()
 }
 
-func newEvent(seq, user uint64, r Rights) Event {
-	return Event{Seq: seq, User: user, Rights: r, Text: fmt.Appendf(nil, `{"t":"event","seq":%d,"user_id":%d}`, seq, user)}
+func newEvent(seq, user uint64, r Permissions) Event {
+	return Event{
+		Seq: seq, User: user, Permissions: r, Text: fmt.Appendf(nil, `{"t":"event","seq":%d,"user_id":%d}`, seq, user),
+	}
 }
 
 // fakeWire records what is written.
@@ -191,7 +193,7 @@ func newTestHub(t fataler, source Source, c clock.Clock, change func(*Config)) *
 }
 
 // commit adds an event to a source and lets its hub read it.
-func commit(h *Hub, s *fakeSource, user uint64, r Rights) uint64 {
+func commit(h *Hub, s *fakeSource, user uint64, r Permissions) uint64 {
 	seq := s.add(user, r)
 	h.catchUp()
 	return seq

@@ -14,17 +14,17 @@ import (
 func TestEventsArriveInOrder(t *testing.T) {
 	s, clock := newSource(), clocktest.New()
 	for range 3 {
-		s.add(7, Rights{})
+		s.add(7, Permissions{})
 	}
 	h := newTestHub(t, s, clock, nil)
 	_, w := connect(t, h, 1, admin(1))
 	expectFrames(t, w, "hello 3 ok")
-	commit(h, s, 7, Rights{})
-	commit(h, s, 0, Rights{})
+	commit(h, s, 7, Permissions{})
+	commit(h, s, 0, Permissions{})
 	expectFrames(t, w, "event 4", "event 5")
 	// Several commits can be read at once.
-	s.add(8, Rights{})
-	s.add(9, Rights{})
+	s.add(8, Permissions{})
+	s.add(9, Permissions{})
 	h.catchUp()
 	expectFrames(t, w, "event 6", "event 7")
 }
@@ -33,7 +33,7 @@ func TestEventsAreReadForConnectionsOnly(t *testing.T) {
 	s, clock := newSource(), clocktest.New()
 	h := newTestHub(t, s, clock, nil)
 	before := s.reads
-	s.add(7, Rights{})
+	s.add(7, Permissions{})
 	h.readNew()
 	if s.reads != before {
 		t.Error("events are read without a connection")
@@ -46,18 +46,18 @@ func TestEventsAreReadForConnectionsOnly(t *testing.T) {
 		rechecked = true
 		return admin(1).Audience, nil
 	}
-	s.add(0, Rights{Users: []uint64{1}})
+	s.add(0, Permissions{Users: []uint64{1}})
 	c, w := connect(t, h, 1, sub)
 	expectFrames(t, w, "hello 2 ok")
 	if !rechecked {
 		t.Error("rights that event 2 may have changed were not read again")
 	}
-	s.add(7, Rights{})
+	s.add(7, Permissions{})
 	h.readNew()
 	expectFrames(t, w, "event 3")
 	h.detach(c)
 	before = s.reads
-	s.add(7, Rights{})
+	s.add(7, Permissions{})
 	h.readNew()
 	if s.reads != before {
 		t.Error("events are read after the last connection has ended")
@@ -67,7 +67,7 @@ func TestEventsAreReadForConnectionsOnly(t *testing.T) {
 func TestResumeFromAnyPosition(t *testing.T) {
 	s, clock := newSource(), clocktest.New()
 	for i := range 3000 {
-		s.add(uint64(i%3), Rights{})
+		s.add(uint64(i%3), Permissions{})
 	}
 	s.set(func() { s.oldest = 11 })
 	h := newTestHub(t, s, clock, nil)
@@ -111,16 +111,16 @@ func TestResumeFromAnyPosition(t *testing.T) {
 func TestResumeAheadOfTheNode(t *testing.T) {
 	results := map[string]int{}
 	s, clock := newSource(), clocktest.New()
-	s.add(7, Rights{})
+	s.add(7, Permissions{})
 	h := newTestHub(t, s, clock, func(c *Config) { c.Observe = observed{resumed: func(r string) { results[r]++ }} })
 	// The node catches up in time.
 	_, w := connect(t, h, 1, admin(1).at("c7f2-1", 3))
 	expectFrames(t, w)
-	commit(h, s, 7, Rights{})
+	commit(h, s, 7, Permissions{})
 	expectFrames(t, w)
 	h.Publish(Progress, []uint64{1}, []byte(`1`)) // not subscribed
-	s.add(7, Rights{})
-	s.add(7, Rights{})
+	s.add(7, Permissions{})
+	s.add(7, Permissions{})
 	h.catchUp()
 	expectFrames(t, w, "hello 3 ok", "event 4")
 	// The node does not catch up.
@@ -140,8 +140,8 @@ func TestResumeAheadOfTheNode(t *testing.T) {
 	h.tick()
 	expectFrames(t, w, "hello 4 resetfuture", "progress 1")
 	// The position is in the state and not yet in memory.
-	s.add(7, Rights{})
-	s.add(7, Rights{})
+	s.add(7, Permissions{})
+	s.add(7, Permissions{})
 	_, w = connect(t, h, 2, admin(2).at("c7f2-1", 6))
 	clock.Advance(2 * time.Second)
 	h.tick()
@@ -182,10 +182,10 @@ func TestFilteredSubscriberGetsMarks(t *testing.T) {
 	h := newTestHub(t, s, clock, nil)
 	_, w := connect(t, h, 3, student(3))
 	expectFrames(t, w, "hello 0 ok")
-	commit(h, s, 4, Rights{})
-	commit(h, s, 0, Rights{})
-	commit(h, s, 3, Rights{})
-	commit(h, s, 4, Rights{})
+	commit(h, s, 4, Permissions{})
+	commit(h, s, 0, Permissions{})
+	commit(h, s, 3, Permissions{})
+	commit(h, s, 4, Permissions{})
 	expectFrames(t, w, "event 3")
 	h.tick()
 	expectFrames(t, w) // no mark within a second
@@ -196,13 +196,13 @@ func TestFilteredSubscriberGetsMarks(t *testing.T) {
 	expectFrames(t, w)
 	// After a pause the mark is sent at once, and the next one a second later.
 	clock.Advance(time.Minute)
-	commit(h, s, 4, Rights{})
+	commit(h, s, 4, Permissions{})
 	h.tick()
 	got := describe(w.take(t))
 	if fmt.Sprint(got) != "[mark 5 ping]" && fmt.Sprint(got) != "[ping mark 5]" {
 		t.Fatalf("got %q", got)
 	}
-	commit(h, s, 4, Rights{})
+	commit(h, s, 4, Permissions{})
 	h.tick()
 	expectFrames(t, w)
 	clock.Advance(time.Second)
@@ -210,7 +210,7 @@ func TestFilteredSubscriberGetsMarks(t *testing.T) {
 	expectFrames(t, w, "mark 6")
 	// An event replaces a mark.
 	clock.Advance(time.Second)
-	commit(h, s, 3, Rights{})
+	commit(h, s, 3, Permissions{})
 	expectFrames(t, w, "event 7")
 	h.tick()
 	expectFrames(t, w)
@@ -219,7 +219,7 @@ func TestFilteredSubscriberGetsMarks(t *testing.T) {
 func TestFilteredResumeFromTheStore(t *testing.T) {
 	s, clock := newSource(), clocktest.New()
 	for i := range 5000 {
-		s.add(uint64(i%1000), Rights{})
+		s.add(uint64(i%1000), Permissions{})
 	}
 	h := newTestHub(t, s, clock, nil)
 	_, w := connect(t, h, 3, student(3).at("c7f2-1", 0))
@@ -229,15 +229,15 @@ func TestFilteredResumeFromTheStore(t *testing.T) {
 	expectFrames(t, w, "mark 5000")
 }
 
-// fakeRights counts the calls of Recheck.
-type fakeRights struct {
+// fakePermissions counts the calls of Recheck.
+type fakePermissions struct {
 	source  *fakeSource
 	people  func() map[uint64]struct{}
 	err     error
 	lookups int
 }
 
-func (r *fakeRights) recheck(context.Context) (Audience, error) {
+func (r *fakePermissions) recheck(context.Context) (Audience, error) {
 	r.lookups++
 	return Audience{Self: 2, People: r.people(), Epoch: r.source.epoch, AsOf: r.source.applied}, r.err
 }
@@ -254,33 +254,33 @@ func TestGroupChangeCountsFromItsEvent(t *testing.T) {
 	s, clock := newSource(), clocktest.New()
 	h := newTestHub(t, s, clock, nil)
 	people := set(3)
-	r := &fakeRights{source: s, people: func() map[uint64]struct{} { return people }}
+	r := &fakePermissions{source: s, people: func() map[uint64]struct{} { return people }}
 	sub := Subscriber{Topics: Topics(0).With(Attendance), Audience: Audience{Self: 2, People: people, Epoch: epochNow}, Recheck: r.recheck}
 	_, w := connect(t, h, 2, sub)
-	commit(h, s, 3, Rights{})
-	commit(h, s, 4, Rights{})
+	commit(h, s, 3, Permissions{})
+	commit(h, s, 4, Permissions{})
 	expectFrames(t, w, "hello 0 ok", "event 1")
 	if r.lookups != 0 {
 		t.Error("rights were read again without a reason")
 	}
 	// User 4 joins the group, and has an event in the same commit.
 	people = set(3, 4)
-	s.add(0, Rights{Groups: true})
-	s.add(4, Rights{})
+	s.add(0, Permissions{Groups: true})
+	s.add(4, Permissions{})
 	h.catchUp()
 	// The scope frame contains the last seq that was filtered by the old permissions. Event 2, of user 4, is after it.
 	expectFrames(t, w, "scope 1", "event 2", "event 4")
 	// A change of another group has no effect.
-	s.add(0, Rights{Groups: true})
+	s.add(0, Permissions{Groups: true})
 	h.catchUp()
 	clock.Advance(time.Second)
 	h.tick()
 	expectFrames(t, w, "mark 5")
 	// User 3 leaves the group: no later event of theirs is sent.
 	people = set(4)
-	s.add(0, Rights{Groups: true})
-	s.add(3, Rights{})
-	s.add(4, Rights{})
+	s.add(0, Permissions{Groups: true})
+	s.add(3, Permissions{})
+	s.add(4, Permissions{})
 	h.catchUp()
 	expectFrames(t, w, "scope 5", "event 8")
 	if r.lookups != 3 {
@@ -290,27 +290,27 @@ func TestGroupChangeCountsFromItsEvent(t *testing.T) {
 
 func TestLostPermissionsEndTheConnection(t *testing.T) {
 	for name, tc := range map[string]struct {
-		rights Rights
-		err    error
-		want   string
+		permissions Permissions
+		err         error
+		want        string
 	}{
-		"of the user":    {Rights{Users: []uint64{2}}, ErrForbidden, "close 4003"},
-		"of everyone":    {Rights{Everyone: true}, ErrForbidden, "close 4003"},
-		"cannot be read": {Rights{Users: []uint64{2}}, errors.New("disk"), "close 1011"},
+		"of the user":    {Permissions{Users: []uint64{2}}, ErrForbidden, "close 4003"},
+		"of everyone":    {Permissions{Everyone: true}, ErrForbidden, "close 4003"},
+		"cannot be read": {Permissions{Users: []uint64{2}}, errors.New("disk"), "close 1011"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSource()
 			h := newTestHub(t, s, clocktest.New(), nil)
-			r := &fakeRights{source: s, people: func() map[uint64]struct{} { return set(3) }, err: tc.err}
+			r := &fakePermissions{source: s, people: func() map[uint64]struct{} { return set(3) }, err: tc.err}
 			sub := Subscriber{
 				Topics: Topics(0).With(Attendance), Audience: Audience{Self: 2, People: set(3), Epoch: epochNow}, Recheck: r.recheck,
 			}
 			c, w := connect(t, h, 2, sub)
 			expectFrames(t, w, "hello 0 ok")
-			commit(h, s, 3, Rights{Users: []uint64{9}})
+			commit(h, s, 3, Permissions{Users: []uint64{9}})
 			expectFrames(t, w, "event 1")
-			s.add(0, tc.rights)
-			s.add(3, Rights{})
+			s.add(0, tc.permissions)
+			s.add(3, Permissions{})
 			h.catchUp()
 			expectFrames(t, w, tc.want)
 			select {
@@ -318,7 +318,7 @@ func TestLostPermissionsEndTheConnection(t *testing.T) {
 			default:
 				t.Error("the connection has not ended")
 			}
-			commit(h, s, 3, Rights{})
+			commit(h, s, 3, Permissions{})
 			expectFrames(t, w)
 		})
 	}
@@ -328,15 +328,15 @@ func TestLostPermissionsEndTheConnection(t *testing.T) {
 func TestPermissionsChangeWhileConnecting(t *testing.T) {
 	s := newSource()
 	h := newTestHub(t, s, clocktest.New(), nil)
-	r := &fakeRights{source: s, people: func() map[uint64]struct{} { return nil }, err: ErrForbidden}
+	r := &fakePermissions{source: s, people: func() map[uint64]struct{} { return nil }, err: ErrForbidden}
 	sub := student(2)
 	sub.Audience.AsOf, sub.Recheck = 0, r.recheck
-	commit(h, s, 0, Rights{Users: []uint64{2}})
+	commit(h, s, 0, Permissions{Users: []uint64{2}})
 	_, w := connect(t, h, 2, sub)
 	expectFrames(t, w, "close 4003")
 }
 
-func TestExpiredSessionEndsTheConnection(t *testing.T) {
+func TestExpiredSignInEndsTheConnection(t *testing.T) {
 	s, clock := newSource(), clocktest.New()
 	h := newTestHub(t, s, clock, nil)
 	sub := student(3)
@@ -357,7 +357,7 @@ func TestSlowClientIsClosed(t *testing.T) {
 	c, w := connect(t, h, 2, admin(2))
 	w.take(t)
 	w.limit = 0
-	commit(h, s, 7, Rights{})
+	commit(h, s, 7, Permissions{})
 	<-c.done
 	if !w.closed || fmt.Sprint(codes) != "[4008]" {
 		t.Errorf("closed %v, codes %v", w.closed, codes)
@@ -370,7 +370,7 @@ func TestCatchingUpIsNotSlow(t *testing.T) {
 	s := newSource()
 	h := newTestHub(t, s, clocktest.New(), func(c *Config) { c.Limits.MaxBehind = maxBehind })
 	for range events {
-		commit(h, s, 7, Rights{})
+		commit(h, s, 7, Permissions{})
 	}
 	h.maxWrite, h.spawn = 1, func(func()) {}
 	c, _ := connect(t, h, 2, admin(2).at(epochNow, 0))
@@ -396,7 +396,7 @@ func TestSlowClientGetsWholeFrames(t *testing.T) {
 		c.wire = w2
 	}
 	for range 5 {
-		s.add(7, Rights{})
+		s.add(7, Permissions{})
 	}
 	h.catchUp()
 	// 60 bytes were sent before the deadline: the second event is completed, and the others are
@@ -455,7 +455,7 @@ func TestStateDependsOnTheAudience(t *testing.T) {
 	s := newSource()
 	h := newTestHub(t, s, clocktest.New(), nil)
 	people := set(3)
-	r := &fakeRights{source: s, people: func() map[uint64]struct{} { return people }}
+	r := &fakePermissions{source: s, people: func() map[uint64]struct{} { return people }}
 	_, all := connect(t, h, 1, admin(1).with(Presence))
 	_, some := connect(t, h, 2, Subscriber{
 		Topics: Topics(0).With(Presence), Audience: Audience{Self: 2, People: people, Epoch: epochNow}, Recheck: r.recheck,
@@ -474,7 +474,7 @@ func TestStateDependsOnTheAudience(t *testing.T) {
 	expectFrames(t, all, "presence [1,2,3,4,5]")
 	expectFrames(t, some, "presence [2,3]")
 	people = set(4)
-	commit(h, s, 0, Rights{Groups: true})
+	commit(h, s, 0, Permissions{Groups: true})
 	expectFrames(t, some, "presence [2,4]")
 	expectFrames(t, all, "event 1")
 }
@@ -512,10 +512,10 @@ func TestCheckInsOfProgressSubscribersAreReported(t *testing.T) {
 	})
 	connect(t, h, 3, student(3).with(Progress))
 	connect(t, h, 4, student(4))
-	commit(h, s, 3, Rights{})
-	commit(h, s, 4, Rights{})
-	commit(h, s, 0, Rights{})
-	commit(h, s, 3, Rights{})
+	commit(h, s, 3, Permissions{})
+	commit(h, s, 4, Permissions{})
+	commit(h, s, 0, Permissions{})
+	commit(h, s, 3, Permissions{})
 	if fmt.Sprint(got) != "[1 of 3 4 of 3]" {
 		t.Errorf("got %v", got)
 	}
@@ -587,7 +587,7 @@ func TestSnapshotLeavesNoGap(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSource()
-			s.add(7, Rights{})
+			s.add(7, Permissions{})
 			h := newTestHub(t, s, clocktest.New(), nil)
 			sub := admin(1)
 			sub.Audience.AsOf = 1
@@ -597,11 +597,11 @@ func TestSnapshotLeavesNoGap(t *testing.T) {
 			_, w := connect(t, h, 1, sub)
 			expectFrames(t, w, "hello 1 ok")
 			for range tc.jump {
-				s.add(7, Rights{})
+				s.add(7, Permissions{})
 			}
 			s.set(func() { s.oldest = tc.oldest })
 			h.catchUp()
-			commit(h, s, 7, Rights{})
+			commit(h, s, 7, Permissions{})
 			got := describe(w.take(t))
 			if len(got) == 0 || got[len(got)-1] != tc.want {
 				t.Fatalf("%d frames, the last %q, want %q", len(got), got[max(0, len(got)-1):], tc.want)
@@ -619,10 +619,10 @@ func TestSnapshotLeavesNoGap(t *testing.T) {
 func TestRestoreEndsConnections(t *testing.T) {
 	s := newSource()
 	for range 20 {
-		s.add(7, Rights{})
+		s.add(7, Permissions{})
 	}
 	h := newTestHub(t, s, clocktest.New(), nil)
-	r := &fakeRights{source: s, people: func() map[uint64]struct{} { return nil }}
+	r := &fakePermissions{source: s, people: func() map[uint64]struct{} { return nil }}
 	_, all := connect(t, h, 1, admin(1))
 	_, quiet := connect(t, h, 2, Subscriber{
 		Topics: Topics(0).With(Cluster), Audience: Audience{Self: 2, Epoch: epochNow, AsOf: 20}, Recheck: r.recheck,
@@ -648,7 +648,7 @@ func TestRestoreEndsConnections(t *testing.T) {
 	if r.lookups != looked+1 {
 		t.Error("rights were not read in the new history")
 	}
-	commit(h, s, 2, Rights{})
+	commit(h, s, 2, Permissions{})
 	expectFrames(t, w, "event 11")
 }
 
@@ -658,7 +658,7 @@ func TestFailedReadIsRetried(t *testing.T) {
 	_, w := connect(t, h, 1, admin(1))
 	expectFrames(t, w, "hello 0 ok")
 	s.set(func() { s.err = errors.New("disk") })
-	commit(h, s, 7, Rights{})
+	commit(h, s, 7, Permissions{})
 	expectFrames(t, w)
 	s.set(func() { s.err = nil })
 	h.tick()
@@ -683,7 +683,7 @@ func TestAgeIsMeasuredFromTheCommit(t *testing.T) {
 	})
 	clock.Advance(time.Second)
 	_, w := connect(t, h, 1, admin(1))
-	s.add(7, Rights{})
+	s.add(7, Permissions{})
 	h.Wake()
 	clock.Advance(5 * time.Millisecond)
 	h.Wake()

@@ -55,7 +55,7 @@ func (w *world) decide(user uint64, change bool) {
 			group[id] = struct{}{}
 		}
 	}
-	var r Rights
+	var r Permissions
 	if change && user != 0 {
 		r.Groups = true
 		if _, in := group[user]; in {
@@ -277,7 +277,7 @@ func TestSwitchingNodesLosesNoEvent(t *testing.T) {
 			},
 			"ask": func(*rapid.T) {
 				if r := client(); r.conn != nil {
-					r.conn.enqueue(func(t *todo) { t.mark = true })
+					r.conn.enqueue(func(t *todo) { t.position = true })
 					r.conn.wake()
 				}
 			},
@@ -325,7 +325,7 @@ func TestLogMatchesAList(t *testing.T) {
 		l.reset(epochNow, first)
 		var all []Event
 		for i := range rapid.IntRange(0, 60).Draw(t, "events") {
-			e := newEvent(first+uint64(i), rapid.Uint64Range(0, 3).Draw(t, "user"), Rights{})
+			e := newEvent(first+uint64(i), rapid.Uint64Range(0, 3).Draw(t, "user"), Permissions{})
 			e.Text = append(e.Text, slices.Repeat([]byte{' '}, rapid.SampledFrom([]int{0, 1, 90, 300}).Draw(t, "more"))...)
 			all = append(all, e)
 			l.append(e, time.Duration(i))

@@ -121,7 +121,7 @@ func (c *client) readMessages(conn *websocket.Conn) error {
 		c.messageAt.Store(int64(c.hub.now()))
 		switch t { // Other messages are ignored, because a newer node may know them.
 		case "ping": // The response is a mark: a frame with the client's position in the events.
-			c.enqueue(func(t *todo) { t.mark = true })
+			c.enqueue(func(t *todo) { t.position = true })
 			c.wake()
 		case "status":
 			c.sendStatus()

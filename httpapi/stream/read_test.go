@@ -83,7 +83,7 @@ func serve(t *testing.T, l Limits) *testServer {
 // commit adds events and signals the hub.
 func (s *testServer) commit(n int, user uint64) {
 	for range n {
-		s.source.add(user, Rights{})
+		s.source.add(user, Permissions{})
 	}
 	s.hub.Wake()
 }
@@ -357,7 +357,7 @@ func TestSlowClientsDoNotDelayOthers(t *testing.T) {
 	long := strings.Repeat("x", 2000)
 	for i := range events {
 		s.source.set(func() {
-			e := newEvent(uint64(i)+1, 7, Rights{})
+			e := newEvent(uint64(i)+1, 7, Permissions{})
 			e.Text = fmt.Appendf(e.Text[:len(e.Text)-1], `,"x":%q}`, long)
 			s.source.events, s.source.applied = append(s.source.events, e), e.Seq
 		})
@@ -426,10 +426,10 @@ func TestCloseAbortsWhenItsContextEnds(t *testing.T) {
 
 func TestStoreIsReadUpToTheLog(t *testing.T) {
 	s := newSource()
-	s.add(7, Rights{})
+	s.add(7, Permissions{})
 	h := newTestHub(t, s, clocktest.New(), nil)
 	// This event is applied, but the hub has not marked the permissions that it changes.
-	s.add(0, Rights{Everyone: true})
+	s.add(0, Permissions{Everyone: true})
 	var got []uint64
 	if _, err := h.readStore(t.Context(), 0, 10, func(e Event) { got = append(got, e.Seq) }); err != nil || fmt.Sprint(got) != "[1]" {
 		t.Fatalf("got %v, %v", got, err)

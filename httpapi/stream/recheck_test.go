@@ -27,8 +27,8 @@ func TestDoubtfulPermissionsCloseTheConnectionBeforeTheNextEvent(t *testing.T) {
 			})
 			expectFrames(t, w, "hello 0 ok")
 
-			s.add(0, Rights{Users: []uint64{2}})
-			commit(h, s, 3, Rights{})
+			s.add(0, Permissions{Users: []uint64{2}})
+			commit(h, s, 3, Permissions{})
 			expectFrames(t, w, tt.want)
 		})
 	}

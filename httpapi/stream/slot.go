@@ -100,7 +100,7 @@ func (h *Hub) attach(user uint64, wire net.Conn, sub Subscriber) *client {
 	a := sub.Audience
 	c.audience.Store(&a)
 	h.mu.Lock()
-	c.recheck.Store(h.rightsSeq) // permissions may have changed since the caller read them
+	c.recheck.Store(h.permissionsSeq) // permissions may have changed since the caller read them
 	h.clients[c] = struct{}{}
 	h.byUser[user] = append(h.byUser[user], c)
 	for t := range topics {

@@ -10,8 +10,8 @@ import (
 // have the path "/". Its intended path is therefore appended to its name, and WithOwnCookies enforces it. For example,
 // hadir_display for /kiosk is stored as __Host-hadir_display.kiosk.
 const (
-	hostPrefix = "__Host-"
-	pathMark   = "."
+	hostPrefix    = "__Host-"
+	pathSeparator = "."
 )
 
 // SetCookie stores a cookie in the browser, where neither JavaScript nor other sites can read it. Its path has at most
@@ -23,7 +23,7 @@ func (r *Request) SetCookie(c http.Cookie) {
 	c.HttpOnly, c.Secure = true, r.Secure()
 	c.SameSite = http.SameSiteLaxMode
 	if r.config.Hosting.IsOn() {
-		c.Name = strings.TrimSuffix(hostPrefix+c.Name+pathMark+strings.Trim(c.Path, "/"), pathMark)
+		c.Name = strings.TrimSuffix(hostPrefix+c.Name+pathSeparator+strings.Trim(c.Path, "/"), pathSeparator)
 		c.Path, c.Secure = "/", true
 	}
 	http.SetCookie(r.Writer(), &c)
@@ -42,7 +42,7 @@ func (c *Config) WithOwnCookies(r *http.Request) *http.Request {
 	first, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
 	for _, cookie := range r.Cookies() {
 		stored, isOwn := strings.CutPrefix(cookie.Name, hostPrefix)
-		name, path, hasPath := strings.Cut(stored, pathMark)
+		name, path, hasPath := strings.Cut(stored, pathSeparator)
 		if isOwn && (!hasPath || path == first) {
 			own.AddCookie(&http.Cookie{Name: name, Value: cookie.Value})
 		}

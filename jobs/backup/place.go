@@ -25,8 +25,8 @@ const (
 // The folder contains an empty marker file with the random name Mark. If the disk is unplugged or replaced, the marker
 // is missing, so the backup fails instead of going to the wrong disk.
 type place struct {
-	Dir  string `json:"dir,omitempty"`
-	Mark string `json:"mark,omitempty"`
+	Dir    string `json:"dir,omitempty"`
+	Marker string `json:"mark,omitempty"`
 }
 
 // find returns the directory of a place, or ErrMissing if its marker is missing. It creates only the default folder.
@@ -34,7 +34,7 @@ func (p place) find(defaultDir string) (string, error) {
 	if p.Dir == "" {
 		return defaultDir, os.MkdirAll(defaultDir, 0o700)
 	}
-	_, err := os.Lstat(filepath.Join(p.Dir, p.Mark))
+	_, err := os.Lstat(filepath.Join(p.Dir, p.Marker))
 	if errors.Is(err, fs.ErrNotExist) {
 		err = fmt.Errorf("%w: %s", ErrMissing, p.Dir)
 	}
@@ -64,18 +64,18 @@ func newPlace(parent, dataDir string, rand io.Reader) (place, error) {
 	if _, err := io.ReadFull(rand, id); err != nil {
 		return place{}, err
 	}
-	p := place{Dir: dir, Mark: markPrefix + hex.EncodeToString(id)}
-	mark, err := os.OpenFile(filepath.Join(dir, p.Mark), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	p := place{Dir: dir, Marker: markPrefix + hex.EncodeToString(id)}
+	marker, err := os.OpenFile(filepath.Join(dir, p.Marker), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return place{}, err
 	}
-	return p, errors.Join(mark.Sync(), mark.Close(), syncDir(dir), syncDir(parent))
+	return p, errors.Join(marker.Sync(), marker.Close(), syncDir(dir), syncDir(parent))
 }
 
 // abandon removes the marker file of a place that is no longer used.
 func (p place) abandon() {
 	if p.Dir != "" {
-		_ = os.Remove(filepath.Join(p.Dir, p.Mark)) // its disk may be gone, and an unused mark does no harm
+		_ = os.Remove(filepath.Join(p.Dir, p.Marker)) // its disk may be gone, and an unused mark does no harm
 	}
 }
 

@@ -254,15 +254,15 @@ func (h *Host) printList(machine findings, rows []row) error {
 	table := tabwriter.NewWriter(h.Out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "SCHOOL\tVERDICT\tVERSION\tDISK\tCOPIED")
 	for _, r := range rows {
-		verdict, copied := levelNames[r.findings.level()], "never"
+		status, copied := levelNames[r.findings.level()], "never"
 		if r.isNew && len(r.findings) == 0 {
-			verdict = "waits for its setup"
+			status = "waits for its setup"
 		}
 		if !r.copied.IsZero() {
 			copied = fmt.Sprintf("%d min ago", h.Clock.Now().Sub(r.copied)/time.Minute)
 		}
 		version, size := cmp.Or(r.version, "-"), humanize.Bytes(uint64(r.size))
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", r.name, verdict, version, size, copied)
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", r.name, status, version, size, copied)
 	}
 	if err := table.Flush(); err != nil {
 		return err

@@ -64,7 +64,7 @@ func (h handler) readClock(ctx context.Context) (Clock, error) {
 	var c Clock
 	state := h.upkeep.Time.Status().Time
 	_, err := h.node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		offers, _, err := admin.ShiftOffers(tx)
+		offers, _, err := admin.TimeCorrectionOffers(tx)
 		if err != nil {
 			return err
 		}
@@ -101,15 +101,15 @@ func (h handler) confirmTime(ctx context.Context) error {
 	return nil
 }
 
-// answerOffer implements AnswerOffer on the node. An attendance.Shift is a time correction.
+// answerOffer implements AnswerOffer on the node. An attendance.TimeCorrection is a time correction.
 func (h handler) answerOffer(ctx context.Context, id, really string) error {
-	var shift attendance.Shift
+	var correction attendance.TimeCorrection
 	_, err := h.node.Read(ctx, access.Strong, func(tx *store.ReadTx) error {
-		offers, _, err := admin.ShiftOffers(tx)
+		offers, _, err := admin.TimeCorrectionOffers(tx)
 		if err != nil {
 			return err
 		}
-		i := slices.IndexFunc(offers, func(o admin.ShiftOffer) bool { return o.ID() == id })
+		i := slices.IndexFunc(offers, func(o admin.TimeCorrectionOffer) bool { return o.ID() == id })
 		if i < 0 {
 			return fmt.Errorf("there is no proposed time correction %s", id)
 		}
@@ -123,7 +123,7 @@ func (h handler) answerOffer(ctx context.Context, id, really string) error {
 			}
 			first = tx.Params().Zone.Instant(attendance.MillisOf(wall))
 		}
-		if shift, err = offers[i].Answer(first, h.upkeep.Time.Status().Time.Time); err != nil {
+		if correction, err = offers[i].Answer(first, h.upkeep.Time.Status().Time.Time); err != nil {
 			return errors.New("this time would move a check-in into the future, or before 2025")
 		}
 		return nil
@@ -132,5 +132,5 @@ func (h handler) answerOffer(ctx context.Context, id, really string) error {
 		return err
 	}
 	// The state machine treats a system command with an idempotency key as a person's decision.
-	return h.propose(ctx, rand.Text(), attendance.PutShift{Shift: shift})
+	return h.propose(ctx, rand.Text(), attendance.PutTimeCorrection{TimeCorrection: correction})
 }

@@ -36,11 +36,11 @@ func TestOperatorDecidesACorrectionInTheSchoolsTime(t *testing.T) {
 
 	ani := s.AddUser("Ani", attendance.Student)
 	s.At(s.Today()+1, "09:05")
-	offer := attendance.Shift{First: s.Meta().Seq + 1, State: attendance.ShiftOffered}
+	offer := attendance.TimeCorrection{First: s.Meta().Seq + 1, State: attendance.TimeCorrectionOffered}
 	offer.From, offer.By = s.Now(), -2*60*attendance.MinuteMillis
 	s.CheckIn(attendance.In, ani)
 	offer.Last, offer.Until = s.Meta().Seq, s.Now()+1
-	s.Do(attendance.PutShift{Shift: offer})
+	s.Do(attendance.PutTimeCorrection{TimeCorrection: offer})
 	s.Clock.Advance(time.Minute)
 
 	c, err := local.ReadClock(t.Context(), dir)

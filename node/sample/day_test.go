@@ -101,7 +101,7 @@ func (n *testNode) codes(users uint64, days attendance.DayRange) map[attendance.
 			_, f, err := register.Read(id)
 			must(n.t, err)
 			for day := days.Since; day < days.Until; day++ {
-				out[day] = append(out[day], attendance.Judge(f, day, n.now).Marks[0].Code)
+				out[day] = append(out[day], attendance.Evaluate(f, day, n.now).Marks[0].Code)
 			}
 		}
 		return nil

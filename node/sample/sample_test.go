@@ -79,8 +79,8 @@ func twoClasses(history int) *School {
 	return s
 }
 
-// letters applies commands, each at its own time, and returns the attendance codes of the 50 pupils by day.
-func letters(
+// codes applies commands, each at its own time, and returns the attendance codes of the 50 pupils by day.
+func codes(
 	t *testing.T, commands []cluster.Dated, days attendance.DayRange, now attendance.Millis,
 ) map[attendance.Day][]attendance.Code {
 	t.Helper()
@@ -96,7 +96,7 @@ func must(t *testing.T, err error) {
 
 func TestHistoryHasAllAttendanceCodesAndWorkForTheTeacher(t *testing.T) {
 	now := params.Zone.At(sunday, 10*60)
-	byDay := letters(
+	byDay := codes(
 		t, twoClasses(30).Commands(params, now), attendance.DayRange{Since: sunday - 30, Until: sunday + 1}, now,
 	)
 	count := make(map[attendance.Code]int)
@@ -140,7 +140,7 @@ func TestHistoryIsAcceptedAroundMidnight(t *testing.T) {
 	const tuesday = sunday + 2
 	for _, minute := range []attendance.Minute{0, 45, attendance.DayMinutes - 1} {
 		now := params.Zone.At(tuesday, minute)
-		byDay := letters(t, twoClasses(1).Commands(params, now), (tuesday - 1).Only(), now)
+		byDay := codes(t, twoClasses(1).Commands(params, now), (tuesday - 1).Only(), now)
 		if !slices.Contains(byDay[tuesday-1], attendance.Present) {
 			t.Errorf("at %s: %v", minute, byDay)
 		}

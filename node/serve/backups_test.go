@@ -42,8 +42,8 @@ func TestNodeWithFlagsMakesNightlyBackupsOnceItHasData(t *testing.T) {
 	url, stop := start(t, o)
 	err = api.Await(ctx, func() error {
 		login := `{"email":"kepala@sekolah.example","password":"rahasia sekali"}`
-		_, session := request(t, http.MethodPost, url+"/api/v1/session", "", login)
-		token, _ := session["token"].(string)
+		_, signedIn := request(t, http.MethodPost, url+"/api/v1/session", "", login)
+		token, _ := signedIn["token"].(string)
 		admin := api.Client{Base: url, HTTP: plainClient, Token: token}
 		group := map[string]string{"name": "X-1", "kind": "class"}
 		return admin.Call(t.Context(), http.MethodPost, "/api/v1/groups", api.NewKey(), group, nil)

@@ -102,8 +102,8 @@ func TestRestoredCopyIsQuietUntilItIsConfirmed(t *testing.T) {
 			t.Fatal(err)
 		}
 		login := `{"email":"` + o.AdminEmail + `","password":"` + strings.TrimSpace(string(password)) + `"}`
-		_, session := request(t, http.MethodPost, node+"/api/v1/session", "", login)
-		token, _ := session["token"].(string)
+		_, signedIn := request(t, http.MethodPost, node+"/api/v1/session", "", login)
+		token, _ := signedIn["token"].(string)
 		r := httptest.NewRequest(http.MethodPost, node+"/api/v1/restore", bytes.NewReader(ofCopy))
 		r.RequestURI = ""
 		r.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {"application/octet-stream"}}
@@ -114,8 +114,8 @@ func TestRestoredCopyIsQuietUntilItIsConfirmed(t *testing.T) {
 		b.open(node+"/desk", banner)
 
 		login = `{"email":"sri@sekolah.example","password":"kopi tubruk pagi"}`
-		_, session = request(t, http.MethodPost, node+"/api/v1/session", "", login)
-		token, _ = session["token"].(string)
+		_, signedIn = request(t, http.MethodPost, node+"/api/v1/session", "", login)
+		token, _ = signedIn["token"].(string)
 		admin := api.Client{Base: node, HTTP: http.DefaultClient, Token: token}
 		if err := admin.ConfirmRestore(t.Context()); err != nil {
 			t.Fatal(err)

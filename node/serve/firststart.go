@@ -132,7 +132,8 @@ func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) 
 		return none, &UsageError{err.Error()}
 	}
 	server, err := setup.Listen(setup.Config{
-		Dir: o.DataDir, BackupDir: o.BackupDir, MinFree: uint64(o.MinFreeMiB) << 20, Log: log, Front: p.front(),
+		Dir: o.DataDir, BackupDir: o.BackupDir, MinFree: uint64(o.MinFreeMiB) << 20, Log: log,
+		Proxies: p.setupProxies(),
 		Given: choices.Choices{
 			Node: o.ifGiven("node-id", o.NodeID), HTTPAddr: o.ifGiven("http-addr", o.HTTPAddr),
 			PeerAddr: o.ifGiven("peer-addr", o.PeerAddr), GossipAddr: o.ifGiven("gossip-addr", o.GossipAddr),
@@ -302,6 +303,6 @@ func (n *running) welcome(node http.Handler) (http.Handler, error) {
 	}
 	return setup.Welcome{
 		Node: node, Secure: n.tls != nil, Joined: n.joinedByToken(), First: n.setup.First, Log: n.log,
-		Restored: n.restored, Front: n.front(),
+		Restored: n.restored, Proxies: n.setupProxies(),
 	}.Handler()
 }

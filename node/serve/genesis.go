@@ -90,7 +90,7 @@ func (g *genesis) commands() ([]cluster.Dated, error) {
 	// A new school starts with two optional features on: wider permissions for the principal and homeroom teachers, and
 	// links that guardians can request by message.
 	if g.school == nil || !g.school.Restore {
-		out = g.add(out, "wider-rights", switches.WiderRights.Put(true))
+		out = g.add(out, "wider-rights", switches.WiderPermissions.Put(true))
 		out = g.add(out, "guardian-keys", switches.GuardianKeys.Put(true))
 	}
 	// Turn off the features that the school has declined in the setup.
@@ -115,7 +115,7 @@ func (g *genesis) renew() ([]attendance.Command, error) {
 		return nil, err
 	}
 	var out []attendance.Command
-	for _, body := range []attendance.Body{secret, attendance.BumpSessionEpoch{}} {
+	for _, body := range []attendance.Body{secret, attendance.BumpSignInEpoch{}} {
 		out = append(out, attendance.SystemCommand(g.node, "", body))
 	}
 	return out, nil

@@ -66,12 +66,12 @@ func (n *running) publicURL(host string) string {
 	return httpURL(given, bound, host, true)
 }
 
-// front describes the proxies in front of the node. A school that hadir host runs always has a proxy. Otherwise, front
-// sets Origin to the advertised URL if a proxy terminates TLS for the school. That is assumed if trusted proxies are
-// configured, and the URL uses HTTPS on a port other than the node's. It is not assumed for a node that joins by flags
-// alone, whose URL names that node and not the school.
-func (p *settings) front() setup.Front {
-	f := setup.Front{Trusted: p.proxies}
+// setupProxies describes the proxies in front of the node. A school that hadir host runs always has a proxy. Otherwise,
+// front sets Origin to the advertised URL if a proxy terminates TLS for the school. That is assumed if trusted proxies
+// are configured, and the URL uses HTTPS on a port other than the node's. It is not assumed for a node that joins by
+// flags alone, whose URL names that node and not the school.
+func (p *settings) setupProxies() setup.Proxies {
+	f := setup.Proxies{Trusted: p.proxies}
 	if p.Hosted != "" {
 		f.Origin, f.Hosting = p.Hosted, p.hosting()
 		return f
@@ -109,7 +109,7 @@ func (n *running) open(addr string) (net.Listener, error) {
 // node that makes its own certificates, it also creates n.certs.
 func (n *running) newAddress() (s domain.Service, err error) {
 	s.Keys = n.items.Keys
-	proxy := n.front().Origin
+	proxy := n.setupProxies().Origin
 	s.Report = func() domain.Served { return domain.Served{Proxy: proxy} }
 	if n.TLSCert != "" {
 		s.Report = func() domain.Served {
@@ -143,7 +143,7 @@ func (n *running) redirect(next http.Handler) http.Handler {
 		return next
 	}
 	return https.Redirect{
-		Next: next, Port: n.boundAddr().Port, Proxies: n.proxies, Proxy: n.front().Origin, Manager: n.certs,
+		Next: next, Port: n.boundAddr().Port, Proxies: n.proxies, Proxy: n.setupProxies().Origin, Manager: n.certs,
 		ServesLoopback: !n.isPC(), Bound: n.boundAddr().AddrPort().Addr().Unmap(),
 	}
 }

@@ -26,13 +26,13 @@ func TestAdvertisedURLIsTheSchoolsOnlyBehindAProxy(t *testing.T) {
 		name + ":8080": "", name + "/n/1": "", "http://smp1.yayasan.test": "", "": "",
 	} {
 		p := &settings{Options: Options{HTTPAddr: ":8080", HTTPAdvertise: advertised}, proxies: trusted}
-		origins := []string{p.front().Origin}
+		origins := []string{p.setupProxies().Origin}
 		p.Join = []string{"n2:7946"}
-		origins = append(origins, p.front().Origin)
+		origins = append(origins, p.setupProxies().Origin)
 		p.Chosen = &choices.Choices{}
-		origins = append(origins, p.front().Origin)
+		origins = append(origins, p.setupProxies().Origin)
 		p.proxies = nil
-		origins = append(origins, p.front().Origin)
+		origins = append(origins, p.setupProxies().Origin)
 
 		if got := strings.Join(origins, "|"); got != want+"||"+want+"|" {
 			t.Errorf("%q alone, joined by flags, joined by token, and without a proxy: %s", advertised, got)

@@ -81,7 +81,7 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 		watched.InRedis = n.mirror.HasCopies
 	}
 	n.incomplete = incomplete.New(watched)
-	n.shifts = &incomplete.ShiftMonitor{Node: n.node, Clock: n.clock, Log: n.log}
+	n.corrections = &incomplete.TimeCorrectionMonitor{Node: n.node, Clock: n.clock, Log: n.log}
 	n.newJobs(keys)
 	// The backlog lists the waiting and failed work of the whole cluster for administrators.
 	n.backlog = &backlog.Backlog{
@@ -101,7 +101,7 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 	var wg sync.WaitGroup
 	wg.Go(func() { n.queue.Run(ctx) })
 	wg.Go(func() { n.incomplete.Run(ctx) })
-	wg.Go(func() { n.shifts.Run(ctx) })
+	wg.Go(func() { n.corrections.Run(ctx) })
 	if n.redis != nil {
 		wg.Go(func() { n.redis.Run(ctx) })
 		wg.Go(func() { n.mirror.Run(ctx, n.queue) })

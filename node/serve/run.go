@@ -135,32 +135,32 @@ type running struct {
 
 	restored setup.Restored // zero unless this process has restored a backup that the setup received
 
-	listener   net.Listener
-	debug      *http.Server
-	node       *cluster.Node
-	items      *items.System            // named values in the replicated state, such as settings
-	journal    *journal.Journal         // this node's record of refused requests
-	queue      *queue.Queue             // check-ins that wait for the cluster's decision
-	redis      *redis.Client            // nil without Redis, as are mirror and cache
-	mirror     *mirror.Mirror           // second copies of the queued check-ins
-	backlog    *backlog.Backlog         // lists the cluster's waiting and failed work
-	incomplete *incomplete.Monitor      // reports whether check-ins may be missing
-	shifts     *incomplete.ShiftMonitor // tracks the days with a pending time correction
-	jobs       *jobs.Jobs
-	keeper     *backup.Keeper // makes the backups
-	webhooks   *webhook.Hooks
-	cache      *cache.Cache // nil without Redis
-	exporter   *export.Exporter
-	api        *httpapi.API
-	certs      *https.Manager // nil unless the node makes its own certificates
-	server     *http.Server
-	starting   *setup.Starting // the handler of server
-	machines   *http.Server    // for attendance machines; nil without --machine-addr
-	refused    refusedMachines // attendance machines that called from a wrong address
-	outside    *outside        // the listener for access from home
-	draining   atomic.Bool
-	failed     chan error    // gets the error of server or machines
-	stopping   chan struct{} // closed when the shutdown starts
+	listener    net.Listener
+	debug       *http.Server
+	node        *cluster.Node
+	items       *items.System                     // named values in the replicated state, such as settings
+	journal     *journal.Journal                  // this node's record of refused requests
+	queue       *queue.Queue                      // check-ins that wait for the cluster's decision
+	redis       *redis.Client                     // nil without Redis, as are mirror and cache
+	mirror      *mirror.Mirror                    // second copies of the queued check-ins
+	backlog     *backlog.Backlog                  // lists the cluster's waiting and failed work
+	incomplete  *incomplete.Monitor               // reports whether check-ins may be missing
+	corrections *incomplete.TimeCorrectionMonitor // tracks the days with a pending time correction
+	jobs        *jobs.Jobs
+	keeper      *backup.Keeper // makes the backups
+	webhooks    *webhook.Hooks
+	cache       *cache.Cache // nil without Redis
+	exporter    *export.Exporter
+	api         *httpapi.API
+	certs       *https.Manager // nil unless the node makes its own certificates
+	server      *http.Server
+	starting    *setup.Starting // the handler of server
+	machines    *http.Server    // for attendance machines; nil without --machine-addr
+	refused     refusedMachines // attendance machines that called from a wrong address
+	outside     *outside        // the listener for access from home
+	draining    atomic.Bool
+	failed      chan error    // gets the error of server or machines
+	stopping    chan struct{} // closed when the shutdown starts
 
 	stopQueue func() // nil before startQueue
 	stopJobs  func() // nil before runJobs
@@ -219,7 +219,7 @@ func (n *running) start(ctx context.Context) error {
 		NonVoter: n.NonVoter, Paired: n.joinedByToken(), MinFree: max(1, uint64(n.MinFreeMiB)<<20),
 		Stabilization: n.Stabilization, Snapshots: n.snapshotPolicy(),
 		Keys: n.keys, RaftMultiplier: n.RaftMultiplier, Version: n.proc.Version,
-		Genesis: g.commands, Founded: founded, Renew: g.renew, Mark: backups.MarkCopy,
+		Genesis: g.commands, Founded: founded, Renew: g.renew, Prepare: backups.MarkCopy,
 		Clock: n.machine, Synchronized: n.machine.Synchronized, TrustClock: n.TrustClock, MaySleep: n.Demo,
 		Rand: rand.Reader, Halt: func(reason error) { halt(n.adviseOperator(reason)) }, Log: n.log, Observe: measure,
 		Faults: n.machine.Faults, OnRemoval: n.leave,
@@ -289,7 +289,7 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		Archive: n.node, BackupKey: backupKeys[0], Exports: n.exporter, Watcher: n.node, MetricsAllow: n.scrapers,
 		StreamLimits:     stream.Limits{PerPerson: int(n.StreamPerPerson), PerNode: int(n.StreamClients)},
 		Incomplete:       n.incomplete.Reasons,
-		Shifted:          n.shifts.Shifted,
+		Shifted:          n.corrections.Shifted,
 		ItemKeys:         n.items.Keys,
 		SourceDate:       n.proc.SourceDate,
 		Hosting:          n.hosting(),

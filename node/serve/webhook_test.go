@@ -76,8 +76,10 @@ func TestANodeDeliversWebhooks(t *testing.T) {
 		BootstrapExpect: 1, RaftMultiplier: 1, TimeZone: "Asia/Jakarta", AdminEmail: "kepala@sekolah.example",
 		AdminPasswordFile: filepath.Join(dir, "password"), LogLevel: "info", LogFormat: "json", WebhookFile: filepath.Join(dir, "hooks"),
 	})
-	_, session := request(t, "POST", url+"/api/v1/session", "", `{"email":"kepala@sekolah.example","password":"rahasia sekali"}`)
-	token, _ := session["token"].(string)
+	_, signedIn := request(
+		t, "POST", url+"/api/v1/session", "", `{"email":"kepala@sekolah.example","password":"rahasia sekali"}`,
+	)
+	token, _ := signedIn["token"].(string)
 	state := func() string {
 		_, doc := request(t, "GET", url+"/api/v1/webhooks", token, "")
 		items, _ := doc["items"].([]any)

@@ -21,5 +21,5 @@
 // # Trade-offs
 //
 // Setup uses plain HTTP. An untrusted certificate would start the installation with a browser warning, and would
-// prove no more than the link does. Behind an HTTPS proxy, the link points to the proxy; see [Front].
+// prove no more than the link does. Behind an HTTPS proxy, the link points to the proxy; see [Proxies].
 package setup

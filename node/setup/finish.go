@@ -61,7 +61,7 @@ func (s *Server) finish(r *web.Request, o outcome) error {
 func (s *Server) obstacle(err error) (*ui.SetupObstacle, int) {
 	s.Log.Error("cannot finish the setup", "error", err)
 	// On a machine that hosts many schools, only its operator can fix the problem.
-	if h := s.Front.Hosting; h.IsOn() {
+	if h := s.Proxies.Hosting; h.IsOn() {
 		return &ui.SetupObstacle{Kind: "operator", Detail: h.Operator}, http.StatusInternalServerError
 	}
 	if port, ok := errors.AsType[*choices.PortError](err); ok {

@@ -21,7 +21,7 @@ var smp1 = hosting.Hosting{URL: "https://smp1.absen.example.org", Operator: "Pak
 
 func hostedConfig(t *testing.T) Config {
 	c := loopbackConfig(t)
-	c.Front = Front{Origin: smp1.URL, Hosting: smp1}
+	c.Proxies = Proxies{Origin: smp1.URL, Hosting: smp1}
 	return c
 }
 
@@ -86,7 +86,7 @@ func TestFounderOfAHostedSchoolIsSignedIn(t *testing.T) {
 	ticket := cookieOf(exchange(s, "/setup/new", schoolForm(), "Cookie", linkCookie(s)))
 	var login string
 	node := http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { login = r.PostFormValue("login") })
-	h, err := Welcome{Node: node, First: s.first, Log: s.Log, Front: s.Front}.Handler()
+	h, err := Welcome{Node: node, First: s.first, Log: s.Log, Proxies: s.Proxies}.Handler()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -102,7 +102,7 @@ func TestFounderOfAHostedSchoolIsSignedIn(t *testing.T) {
 
 func TestLastPageOfAMoveNamesNoMachine(t *testing.T) {
 	s := listening(t, hostedConfig(t))
-	h, err := Welcome{Log: s.Log, Front: s.Front, Restored: Restored{At: time.Unix(1e9, 0)}}.Handler()
+	h, err := Welcome{Log: s.Log, Proxies: s.Proxies, Restored: Restored{At: time.Unix(1e9, 0)}}.Handler()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -84,7 +84,7 @@ func (s *Server) restoreSchool(r *web.Request) error {
 // the Debian package mounts a USB disk for the service alone, so a browser cannot select a file from it. A hosted
 // school gets no list, because the backups on its machine belong to other schools.
 func (s *Server) restorePage(r *web.Request) (page ui.SetupRestore) {
-	if s.Front.Hosting.IsOn() {
+	if s.Proxies.Hosting.IsOn() {
 		return page
 	}
 	for i, f := range backup.Find(s.Dir, s.BackupDir, r.Began) {

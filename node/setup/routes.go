@@ -97,7 +97,7 @@ func (s *Server) guard(r *web.Request) error {
 func (s *Server) admitted(r *web.Request) error {
 	first := ui.Setup{Lost: s.lost}
 	for _, m := range modes {
-		if m.name == "join" && s.Front.Hosting.IsOn() { // On a shared host, only its operator adds servers.
+		if m.name == "join" && s.Proxies.Hosting.IsOn() { // On a shared host, only its operator adds servers.
 			continue
 		}
 		if r.HTTP.URL.Path == firstPath+"/"+m.name {

@@ -32,7 +32,7 @@ type Config struct {
 	// MinFree is how many bytes the node needs on the disk to accept changes.
 	MinFree uint64
 	Log     *slog.Logger
-	Front   Front // the proxies in front of the node
+	Proxies Proxies // the proxies in front of the node
 }
 
 // Server serves the setup pages until the setup is complete.
@@ -62,7 +62,7 @@ type Result struct {
 
 // Listen opens the port of a setup and stores its link. The link of an earlier start stays valid.
 func Listen(c Config) (*Server, error) {
-	site, err := newSite(c.Log, c.Front)
+	site, err := newSite(c.Log, c.Proxies)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +78,7 @@ func Listen(c Config) (*Server, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	s.pass.Proxy = c.Front.Origin
+	s.pass.Proxy = c.Proxies.Origin
 	if err := s.bind(); err != nil {
 		return nil, err
 	}

@@ -19,8 +19,8 @@ const (
 	maxForm     = 16 << 10 // bytes
 )
 
-// Front describes the load balancers or other proxies in front of a node. The zero value means that there are none.
-type Front struct {
+// Proxies describes the load balancers or other proxies in front of a node. The zero value means that there are none.
+type Proxies struct {
 	Trusted web.Proxies     // the networks of proxies whose forwarding headers are trusted
 	Origin  string          // the school's public origin, if a proxy terminates its TLS
 	Hosting hosting.Hosting // set if the school is one of many that hadir host runs behind a shared proxy
@@ -32,10 +32,10 @@ type site struct {
 	pages pages.Plain
 }
 
-func newSite(log *slog.Logger, front Front) (*site, error) {
-	plain, err := pages.NewPlain(front.Hosting)
+func newSite(log *slog.Logger, proxies Proxies) (*site, error) {
+	plain, err := pages.NewPlain(proxies.Hosting)
 	config := web.Config{Node: "setup", Clock: clock.System{}, Rand: rand.Reader, Log: log, BodyTimeout: bodyTimeout}
-	config.Proxies, config.Hosting = front.Trusted, front.Hosting
+	config.Proxies, config.Hosting = proxies.Trusted, proxies.Hosting
 	return &site{web: config, pages: plain}, err
 }
 

@@ -22,7 +22,7 @@ type Starting struct {
 
 // NewStarting returns the handler of a node that does not run yet.
 func NewStarting(log *slog.Logger, hosted hosting.Hosting) *Starting {
-	site := sync.OnceValues(func() (*site, error) { return newSite(log, Front{Hosting: hosted}) })
+	site := sync.OnceValues(func() (*site, error) { return newSite(log, Proxies{Hosting: hosted}) })
 	return &Starting{site: site, log: log, ended: make(chan struct{})}
 }
 

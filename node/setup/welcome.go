@@ -88,19 +88,19 @@ func (f *FirstSignIn) redeem(r *http.Request) *http.Request {
 // Welcome serves the setup paths on a running node: the final page, which shows no secrets, and the first sign-in. The
 // final page is also served over plain HTTP, because it prepares the user for HTTPS.
 type Welcome struct {
-	Node   http.Handler // serves all other paths
-	Secure bool         // the node speaks HTTPS
-	Joined bool         // the node was added to a school
-	First  *FirstSignIn // optional
-	Log    *slog.Logger
-	Front  Front // the proxies in front of the node
+	Node    http.Handler // serves all other paths
+	Secure  bool         // the node speaks HTTPS
+	Joined  bool         // the node was added to a school
+	First   *FirstSignIn // optional
+	Log     *slog.Logger
+	Proxies Proxies // the proxies in front of the node
 
 	Restored Restored // the backup that the setup has restored; zero without a restore
 }
 
 // Handler returns the handler for all paths.
 func (c Welcome) Handler() (http.Handler, error) {
-	site, err := newSite(c.Log, c.Front)
+	site, err := newSite(c.Log, c.Proxies)
 	return &welcome{Welcome: c, site: site}, err
 }
 
@@ -115,7 +115,7 @@ func (h *welcome) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		h.Node.ServeHTTP(w, r)
 		return
 	}
-	isSecure := r.TLS != nil || h.Front.Trusted.ForwardsTLS(r)
+	isSecure := r.TLS != nil || h.Proxies.Trusted.ForwardsTLS(r)
 	// Sign the administrator in, but only over HTTPS if the node offers it. sheetParam asks to continue at the recovery
 	// sheet, the printout of the backup key.
 	if r.URL.Path == enterPath && (isSecure || !h.Secure) {
@@ -142,8 +142,8 @@ func (h *welcome) route(r *web.Request) error {
 		// Warning announces the browser's certificate warning, which follows if the user moves from plain HTTP to the
 		// node's own HTTPS. Sheet offers the recovery sheet to the browser that has created the school.
 		return h.pages.Send(r, http.StatusOK, ui.SetupDone{
-			URL: cmp.Or(h.Front.Origin, base.String()), Late: path == latePath, Joined: h.Joined,
-			Warning:  h.Secure && !r.Secure() && h.Front.Origin == "",
+			URL: cmp.Or(h.Proxies.Origin, base.String()), Late: path == latePath, Joined: h.Joined,
+			Warning:  h.Secure && !r.Secure() && h.Proxies.Origin == "",
 			Restored: h.Restored.At, NewKey: h.Restored.NewKey, Sheet: h.First.isHeldBy(r.HTTP),
 		})
 	// A form that is submitted after the end is late, unless it comes from the browser that completed the setup.

@@ -101,15 +101,15 @@ func (m *Mirror) pause(ctx context.Context, d time.Duration) {
 	_ = clock.Sleep(ctx, m.cfg.Clock, m.paced(d), nil) // callers check ctx
 }
 
-// session returns the cluster id and the number of the Redis session, which changes after each outage. It returns an
+// generation returns the cluster id and the number of the Redis session, which changes after each outage. It returns an
 // error if no copies can be made at the moment.
-func (m *Mirror) session() (attendance.ClusterID, uint64, error) {
+func (m *Mirror) generation() (attendance.ClusterID, uint64, error) {
 	id := m.cluster.Load()
 	if id == nil {
 		return attendance.ClusterID{}, 0, cluster.ErrNotMember
 	}
-	session, err := m.cfg.Redis.Session()
-	return *id, session, err
+	generation, err := m.cfg.Redis.Generation()
+	return *id, generation, err
 }
 
 // clusters returns the clusters whose copies this node processes: its own, and then those from whose backups it was
@@ -124,12 +124,12 @@ func (m *Mirror) clusters() []attendance.ClusterID {
 
 // Copy implements queue.Mirror. orphan is set if the outbox could not store e, so that Redis will hold the only copy.
 func (m *Mirror) Copy(ctx context.Context, e store.OutboxEntry, orphan bool) (queue.Copy, error) {
-	id, session, err := m.session()
+	id, generation, err := m.generation()
 	if err != nil {
 		m.incomplete.Store(true)
 		return queue.Copy{}, err
 	}
-	safe := m.safe.Load() == session // Read first: a later check proves nothing about this write.
+	safe := m.safe.Load() == generation // Read first: a later check proves nothing about this write.
 
 	timeout := m.cfg.CopyTimeout
 	if orphan {
@@ -193,11 +193,11 @@ func (m *Mirror) Drop(e store.OutboxEntry) {
 
 // View implements queue.Mirror.
 func (m *Mirror) View() queue.MirrorView {
-	_, session, err := m.session()
+	_, generation, err := m.generation()
 	if err != nil {
 		return queue.MirrorView{Why: err.Error()}
 	}
-	return queue.MirrorView{Up: true, Fsync: m.safe.Load() == session}
+	return queue.MirrorView{Up: true, Fsync: m.safe.Load() == generation}
 }
 
 // HasCopies reports whether Redis held queued check-ins from any node at the last check, which runs once a second. It
@@ -220,7 +220,7 @@ type Tasks struct{ Scheduled, Pending, Active, Retry, Archived int }
 
 // Tasks counts the copies in Redis, and returns the oldest of the copies that were archived as unusable.
 func (m *Mirror) Tasks() (t Tasks, unusable []*asynq.TaskInfo, err error) {
-	if _, _, err := m.session(); err != nil {
+	if _, _, err := m.generation(); err != nil {
 		return t, nil, err
 	}
 	// GetQueueInfo has no sentinel for a queue that Redis lacks.
@@ -252,7 +252,7 @@ func (m *Mirror) Tasks() (t Tasks, unusable []*asynq.TaskInfo, err error) {
 
 // Unusable returns all copies that were archived as unusable.
 func (m *Mirror) Unusable() (all []*asynq.TaskInfo, err error) {
-	if _, _, err := m.session(); err != nil {
+	if _, _, err := m.generation(); err != nil {
 		return nil, err
 	}
 	for _, c := range m.clusters() {
@@ -267,7 +267,7 @@ func (m *Mirror) Unusable() (all []*asynq.TaskInfo, err error) {
 
 // Act retries an archived copy, or deletes it, and reports whether it existed.
 func (m *Mirror) Act(task string, dismiss bool) (found bool, err error) {
-	if _, _, err := m.session(); err != nil {
+	if _, _, err := m.generation(); err != nil {
 		return false, err
 	}
 	inspector := m.cfg.Redis.Inspector

@@ -10,10 +10,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file answers the question "may the caller do this, to this person, on these days?" from the table in rights.go.
-// A handler names its action and its days, as in [Scope.ToView], and receives a scope that covers the matching people.
-// Most rules depend on the day: the front desk (the teacher on duty for the day) sees the whole school, but only for
-// today.
+// This file answers the question "may the caller do this, to this person, on these days?" from the table in
+// permissions.go. A handler names its action and its days, as in [Scope.ToView], and receives a scope that covers the
+// matching people. Most rules depend on the day: the front desk (the teacher on duty for the day) sees the whole
+// school, but only for today.
 //
 // A session is a person's school hours on one day. A night is a session that is open across midnight, and belongs to
 // the day on which it starts. A group is a class or a department, such as a club. A stand-in is a substitute teacher.
@@ -81,9 +81,9 @@ func (s *Scope) ToChangeFor(days attendance.DayRange, users ...uint64) (*Scope, 
 // EarliestDayOf returns the earliest day for which the caller may change a user's attendance, or 0 if there is no
 // limit. It grants nothing: the change also needs [Scope.ToChangeFor].
 //
-// On 20 March, the result is normally 13 March. The setting WiderRights extends that. A teacher may then go back to 1
-// February for a pupil, unless she has that pupil only in a department. The principal then has no limit, except for
-// changes about herself.
+// On 20 March, the result is normally 13 March. The setting WiderPermissions extends that. A teacher may then go back
+// to 1 February for a pupil, unless she has that pupil only in a department. The principal then has no limit, except
+// for changes about herself.
 func (s *Scope) EarliestDayOf(user uint64) attendance.Day {
 	isOther := user != s.Viewer.ID || s.capacities[administrator]
 	isOnlyInClub := s.sees(ownGroups, user) && !s.sees(ownClasses, user)

@@ -74,7 +74,7 @@ type Cluster struct {
 	// the reasons that apply to single days.
 	Incomplete func() incomplete.Reasons
 	// Shifted returns the days whose check-ins were dated by a wrong clock, and still await their time correction. See
-	// incomplete.ShiftMonitor.Shifted. Optional.
+	// incomplete.TimeCorrectionMonitor.Shifted. Optional.
 	Shifted func() incomplete.Shifted
 	// Hosting is zero unless a hosting provider runs the school's server.
 	Hosting hosting.Hosting
@@ -168,8 +168,8 @@ func (c *Caller) Principal() attendance.Principal {
 	return attendance.Principal{Kind: attendance.UserPrincipal, ID: c.User.ID}
 }
 
-// Session returns the login session of a user.
-func (c *Caller) Session() activity.SignIn {
+// SignIn returns the login session of a user.
+func (c *Caller) SignIn() activity.SignIn {
 	return activity.SignIn{User: c.User.ID, ID: c.claims.ID, Issued: c.claims.Issued}
 }
 
@@ -209,7 +209,7 @@ func (c *Caller) Read(ctx context.Context, how cluster.Read, f func(*Scope) erro
 	}
 	return c.read(ctx, how, func(tx *store.ReadTx) error {
 		if how.Consistency == cluster.Strong && !c.checksIn {
-			if err := c.checkSession(tx); err != nil {
+			if err := c.checkSignIn(tx); err != nil {
 				return err
 			}
 		}
@@ -503,12 +503,12 @@ func Refusal(o attendance.Outcome) error {
 // problemOf returns the problem of a reason to refuse a change.
 func problemOf(reason attendance.Reason) error {
 	switch reason {
-	case attendance.RevokedToken, attendance.SessionEnded:
-		return ErrNoSession
+	case attendance.RevokedToken, attendance.SignInEnded:
+		return ErrNoSignIn
 	case attendance.RoleChanged:
 		return wrongRole(problem.RuleRoleChanged)
-	case attendance.NeedsSession:
-		return ErrNeedsSession
+	case attendance.NeedsSignIn:
+		return ErrNeedsSignIn
 	}
 	r, known := refusals[reason]
 	if !known {

@@ -24,11 +24,11 @@ func signIn(s *schooltest.School) *access.Caller {
 	id := s.AddUser("Kepala", attendance.Admin)
 	var secret attendance.Secret
 	s.Must(s.State.View(func(tx *store.ReadTx) (err error) {
-		secret, err = access.SessionSecret(tx)
+		secret, err = access.SignInSecret(tx)
 		return err
 	}))
 	claims := access.Claims{User: id, ID: 1, Issued: s.Now(), Expires: s.Now() + 60_000}
-	s.DoAs(attendance.Principal{Kind: attendance.UserPrincipal, ID: id}, attendance.ListSession(claims.Session()))
+	s.DoAs(attendance.Principal{Kind: attendance.UserPrincipal, ID: id}, attendance.ListSignIn(claims.SignIn()))
 
 	c, err := identify(s, claims.Sign(secret.Value))
 	s.Must(err)
@@ -93,10 +93,10 @@ func TestCallerLosesPermissionsDuringARequestOrJob(t *testing.T) {
 			s.Do(tt.change)
 
 			read := func(*Scope) error { return nil }
-			if _, err := c.Read(ctx, cluster.Read{}, read); !errors.Is(err, access.ErrNoRights) {
+			if _, err := c.Read(ctx, cluster.Read{}, read); !errors.Is(err, access.ErrNoPermission) {
 				t.Errorf("running request: got %v, want ErrNoRights", err)
 			}
-			if err := c.Recheck(ctx, read); !errors.Is(err, access.ErrNoSession) {
+			if err := c.Recheck(ctx, read); !errors.Is(err, access.ErrNoSignIn) {
 				t.Errorf("open stream: got %v, want ErrNoSession", err)
 			}
 			if _, err := s.Cluster.Owner(ctx, c.User.ID, c.APIToken, c.Sender()); !errors.Is(err, access.ErrNotAdmin) {
@@ -106,7 +106,7 @@ func TestCallerLosesPermissionsDuringARequestOrJob(t *testing.T) {
 	}
 }
 
-func TestConfirmedSignOutEndsTheSessionUnderEachFault(t *testing.T) {
+func TestConfirmedSignOutEndsTheSignInUnderEachFault(t *testing.T) {
 	t.Parallel()
 	for name, signOut := range map[string]func(*access.Caller, context.Context, string) error{
 		"this session": (*access.Caller).SignOut,
@@ -121,7 +121,7 @@ func TestConfirmedSignOutEndsTheSessionUnderEachFault(t *testing.T) {
 				if err != nil {
 					s.Must(signOut(c, s.T.Context(), "sign-out"))
 				}
-				if _, err := identify(s, c.Token()); !errors.Is(err, access.ErrNoSession) {
+				if _, err := identify(s, c.Token()); !errors.Is(err, access.ErrNoSignIn) {
 					s.T.Errorf("got %v, want ErrNoSession", err)
 				}
 			})
@@ -129,7 +129,7 @@ func TestConfirmedSignOutEndsTheSessionUnderEachFault(t *testing.T) {
 	}
 }
 
-func TestEndedSessionChangesNothingUnderEachFault(t *testing.T) {
+func TestEndedSignInChangesNothingUnderEachFault(t *testing.T) {
 	t.Parallel()
 	schooltest.EachFault(t, func(s *schooltest.School, inject func(func())) {
 		c, ctx := signIn(s), s.T.Context()
@@ -169,7 +169,7 @@ func TestPairingCodePairsAtMostOneDeviceUnderEachFault(t *testing.T) {
 }
 
 // The state forgets a sign-out at the stored expiry, so no token may outlive that time.
-func TestExtendedSessionIsStoredUnderEachFault(t *testing.T) {
+func TestExtendedSignInIsStoredUnderEachFault(t *testing.T) {
 	t.Parallel()
 	schooltest.EachFault(t, func(s *schooltest.School, inject func(func())) {
 		c := signIn(s)

@@ -30,7 +30,7 @@ func NewDeviceSecret(rand io.Reader) (secret string, hash [32]byte, err error) {
 	return secret, sha256.Sum256([]byte(secret)), nil
 }
 
-// Machine returns the caller for an attendance machine, such as a fingerprint terminal, or ErrNoSession. Such a machine
+// Machine returns the caller for an attendance machine, such as a fingerprint terminal, or ErrNoSignIn. Such a machine
 // presents its serial number instead of a secret.
 func (n *Cluster) Machine(ctx context.Context, serial string) (*Caller, error) {
 	c := &Caller{cluster: n, access: Access{}.And(Device), checksIn: true}
@@ -41,7 +41,7 @@ func (n *Cluster) Machine(ctx context.Context, serial string) (*Caller, error) {
 
 	_, err := c.read(ctx, cluster.Read{}, find)
 	// The machine may have been registered on another node a moment ago, so catch up before refusing it.
-	if errors.Is(err, ErrNoSession) && c.CatchUp(ctx) == nil {
+	if errors.Is(err, ErrNoSignIn) && c.CatchUp(ctx) == nil {
 		_, err = c.read(ctx, cluster.Read{}, find)
 	}
 	if err != nil {
@@ -51,7 +51,7 @@ func (n *Cluster) Machine(ctx context.Context, serial string) (*Caller, error) {
 }
 
 // errUnknownDevice means that the state of this node has no such token.
-var errUnknownDevice = fmt.Errorf("unknown device: %w", ErrNoSession)
+var errUnknownDevice = fmt.Errorf("unknown device: %w", ErrNoSignIn)
 
 // deviceOf returns the device that a secret with a hash belongs to.
 func deviceOf(tx *store.ReadTx, hash [32]byte) (identity, error) {
@@ -59,14 +59,14 @@ func deviceOf(tx *store.ReadTx, hash [32]byte) (identity, error) {
 	return identity{Device: &token, principals: tx.Principals()}, checkDevice(token, err)
 }
 
-// checkDevice returns ErrNoSession for a token that was revoked or not found. err is the
+// checkDevice returns ErrNoSignIn for a token that was revoked or not found. err is the
 // error of reading it.
 func checkDevice(token attendance.Token, err error) error {
 	switch {
 	case errors.Is(err, store.ErrNotFound):
 		return errUnknownDevice
 	case err == nil && token.Revoked:
-		return ErrNoSession
+		return ErrNoSignIn
 	}
 	return err
 }

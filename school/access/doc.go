@@ -15,8 +15,8 @@
 //
 // # Permissions
 //
-// A capacity is a source of permissions, such as front desk duty. The table in rights.go defines the people, days and
-// actions that each capacity covers. A use case states its action and days, as in [Scope.ToView], and receives a
+// A capacity is a source of permissions, such as front desk duty. The table in permissions.go defines the people, days
+// and actions that each capacity covers. A use case states its action and days, as in [Scope.ToView], and receives a
 // scope with the union of the matching permissions. To add a capacity, add a constant, a table row, and a line in
 // Caller.capacities that determines who holds it.
 //

@@ -149,7 +149,7 @@ func (s *Scope) OnDuty(kind attendance.DutyKind) ([]attendance.User, error) {
 type Duties struct {
 	kinds    []attendance.DutyKind // without StandInDuty, which grants nothing for the whole school
 	standIns []attendance.Duty     // limited to the days of the leave that they cover; see Remaining
-	areWider bool                  // settings.WiderRights is on, which extends the permissions of teachers
+	areWider bool                  // settings.WiderPermissions is on, which extends the permissions of teachers
 	deskDays []attendance.Day      // the days of the front desk duties that hold now
 
 	today       attendance.Day
@@ -170,7 +170,7 @@ func DutiesAt(tx *store.ReadTx, u attendance.User, now attendance.Millis) (Dutie
 		return Duties{}, err
 	}
 	d := Duties{today: today, firstRecent: firstRecent}
-	d.areWider = u.Role == attendance.Teacher && settings.WiderRights.IsOn(tx)
+	d.areWider = u.Role == attendance.Teacher && settings.WiderPermissions.IsOn(tx)
 
 	// Today's duties always hold. Yesterday's and tomorrow's hold only during a night of their day.
 	hasReadNights := false

@@ -46,12 +46,12 @@ func AsGuardian(child uint64, phone attendance.PhoneNumber) SignIn {
 		if err != nil {
 			return err
 		}
-		secret, err := SessionSecret(tx)
+		secret, err := SignInSecret(tx)
 		if err != nil {
 			return err
 		}
 		c.access, c.Child = Guardians, child
-		c.claims.ID = link.Session(phone)
+		c.claims.ID = link.SignIn(phone)
 		c.secret = secret.ID
 		return nil
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Extend returns a new token for the caller's session, which is valid for a full [SessionLife] from now. It needs a
+// Extend returns a new token for the caller's session, which is valid for a full [SignInLife] from now. It needs a
 // quorum.
 //
 // The new token differs from the caller's only in its expiry. Both tokens therefore share one entry in the user's list
@@ -14,11 +14,11 @@ import (
 func (c *Caller) Extend(ctx context.Context, device string) (token string, err error) {
 	now := c.cluster.Clock.Now()
 	claims := c.claims
-	claims.Expires = attendance.MillisOf(now.Add(SessionLife(c.User)))
+	claims.Expires = attendance.MillisOf(now.Add(SignInLife(c.User)))
 
 	// A strong read checks the session again. This node may not know yet that it has been ended.
 	_, err = c.Read(ctx, Strong, func(s *Scope) error {
-		secret, err := SessionSecret(s.ReadTx)
+		secret, err := SignInSecret(s.ReadTx)
 		if err != nil {
 			return err
 		}
@@ -31,10 +31,10 @@ func (c *Caller) Extend(ctx context.Context, device string) (token string, err e
 
 	// The state remembers a sign-out only until the session's stored expiry. So the new expiry must be stored before
 	// the browser gets the token.
-	listed := claims.Session()
+	listed := claims.SignIn()
 	listed.Device = device
 	command := attendance.Command{Principal: c.Principal(), Node: c.cluster.Node.Name()}
-	command.Body = attendance.ListSession(listed)
+	command.Body = attendance.ListSignIn(listed)
 	if _, err := c.cluster.Submit(ctx, command); err != nil {
 		return "", err
 	}

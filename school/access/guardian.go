@@ -24,8 +24,8 @@ var ErrNoLink = problem.NotFound("This link is not valid. Ask the school for a n
 
 // GuardianToken returns the token for a browser in which a guardian has opened the link of a pupil. The token is signed
 // with the cluster's session secret, so knowing the link is not enough to compute it.
-func GuardianToken(secret attendance.Secret, pupil uint64, session attendance.SessionID) string {
-	id := strconv.FormatUint(uint64(session), 16)
+func GuardianToken(secret attendance.Secret, pupil uint64, signIn attendance.SignInID) string {
+	id := strconv.FormatUint(uint64(signIn), 16)
 	mac := Signature(secret.Value, []byte("guardian."+strconv.FormatUint(pupil, 10)+"."+id))
 	return id + "." + base64.RawURLEncoding.EncodeToString(mac)
 }
@@ -35,15 +35,15 @@ func GuardianToken(secret attendance.Secret, pupil uint64, session attendance.Se
 func (n *Cluster) Guardian(ctx context.Context, pupil uint64, token string, p Purpose) (*Caller, error) {
 	// The token has the form SESSION.SIGNATURE, with the session id in hexadecimal.
 	id, _, _ := strings.Cut(token, ".")
-	session, err := strconv.ParseUint(id, 16, 64)
+	signIn, err := strconv.ParseUint(id, 16, 64)
 	if err != nil {
 		return nil, ErrNoLink
 	}
 	c := &Caller{cluster: n, access: p.Access, route: p.Name, request: p.Request}
-	c.Child, c.claims.ID = pupil, attendance.SessionID(session)
+	c.Child, c.claims.ID = pupil, attendance.SignInID(signIn)
 	var isSigned bool
 	check := func(tx *store.ReadTx) error {
-		secret, err := SessionSecret(tx)
+		secret, err := SignInSecret(tx)
 		if err != nil {
 			return err
 		}

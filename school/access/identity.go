@@ -100,7 +100,7 @@ type Purpose struct {
 	IsOutside bool
 }
 
-// ByToken returns the caller who holds a session, a device token or an API token, or ErrNoSession. It reads this
+// ByToken returns the caller who holds a session, a device token or an API token, or ErrNoSignIn. It reads this
 // node's state, and catches up once before it refuses a token. [Access.Check] then admits the caller.
 func (all *Callers) ByToken(ctx context.Context, token string, p Purpose, now attendance.Millis) (*Caller, error) {
 	c := &Caller{
@@ -113,7 +113,7 @@ func (all *Callers) ByToken(ctx context.Context, token string, p Purpose, now at
 
 	var err error
 	c.identity, err = all.identify(ctx, token, now)
-	if errors.Is(err, ErrNoSession) || errors.Is(err, cluster.ErrBehind) {
+	if errors.Is(err, ErrNoSignIn) || errors.Is(err, cluster.ErrBehind) {
 		behind := c.CatchUp(ctx)
 		c.identity, err = all.identify(ctx, token, now)
 		if behind != nil && errors.Is(err, errUnknownDevice) && p.Access.admitsPaired() {
@@ -133,7 +133,7 @@ func (c *Caller) Token() string { return c.token }
 
 // MustChangePassword reports whether the password of the caller's session is temporary or guessable.
 func (c *Caller) MustChangePassword() bool {
-	return c.HasTemporaryPassword || MarksOf(c.claims.ID).IsGuessable
+	return c.HasTemporaryPassword || FlagsOf(c.claims.ID).IsGuessable
 }
 
 // ThroughTunnel reports whether the request has come from the internet, rather than from the school's network.
@@ -198,7 +198,7 @@ func (c *Caller) reaches(user uint64) bool {
 	return now != nil && now == c.principals && user < now.NextUser // Ids are consecutive, and users are never deleted.
 }
 
-// Recheck runs f with the user's current permissions. The error is ErrNoSession if the session has ended or the role
+// Recheck runs f with the user's current permissions. The error is ErrNoSignIn if the session has ended or the role
 // has changed.
 func (c *Caller) Recheck(ctx context.Context, f func(*Scope) error) error {
 	_, err := c.cluster.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
@@ -207,7 +207,7 @@ func (c *Caller) Recheck(ctx context.Context, f func(*Scope) error) error {
 			return err
 		}
 		if who.User.Role != c.User.Role {
-			return ErrNoSession
+			return ErrNoSignIn
 		}
 		now := &Caller{identity: who, cluster: c.cluster, access: c.access, route: c.route}
 		s, err := now.scope(tx)

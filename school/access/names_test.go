@@ -15,7 +15,7 @@ func TestRemovedTwinInAClosedMonthLabelsOnlyHerself(t *testing.T) {
 	pupil, twin := s.AddUser("Ani", attendance.Student), s.AddUser("Ani", attendance.Student)
 	class, month := s.AddGroup("7A", attendance.Class, []uint64{pupil, twin}), schooltest.Monday.Month()
 	s.At(month.Until, "06:00")
-	days := make([]attendance.Letters, month.Len())
+	days := make([]attendance.DayCodes, month.Len())
 	lines := []attendance.Line{{UserID: pupil, Days: days}, {UserID: twin, Days: days}}
 	s.Put(attendance.Closing{GroupID: class, Month: month.Since, Revision: 1, Name: "7A", Lines: lines})
 	s.Do(attendance.RemoveUser{UserID: twin})

@@ -26,7 +26,7 @@ func (n *Cluster) OwnerAmong(
 ) (*Caller, error) {
 	c := &Caller{cluster: n, access: who}
 	c.APIToken, c.secret = apiToken, by.Secret
-	c.claims = Claims{ID: by.Session, Epoch: by.Epoch, Global: by.Global}
+	c.claims = Claims{ID: by.SignIn, Epoch: by.Epoch, Global: by.Global}
 	_, err := c.read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
 		if c.User, err = tx.User(user); err != nil {
 			return err
@@ -36,7 +36,7 @@ func (n *Cluster) OwnerAmong(
 			if err != nil {
 				return err
 			}
-			c.claims = Claims{Epoch: c.User.SessionEpoch, Global: tx.Meta().SessionEpoch}
+			c.claims = Claims{Epoch: c.User.SignInEpoch, Global: tx.Meta().SignInEpoch}
 			c.secret = secret.ID
 		}
 		return c.checkAPIToken(tx)
@@ -44,7 +44,7 @@ func (n *Cluster) OwnerAmong(
 	switch {
 	case errors.Is(err, store.ErrNotFound), errors.Is(err, errUnknownDevice):
 		return nil, cluster.ErrBehind // users and tokens are never deleted
-	case errors.Is(err, ErrNoSession):
+	case errors.Is(err, ErrNoSignIn):
 		return nil, fmt.Errorf("%w: the API token is revoked", ErrNotAdmin)
 	case err != nil:
 		return nil, err

@@ -6,15 +6,15 @@ import "github.com/hadir-school/hadir/attendance"
 // front desk (the teacher on duty for the day). A stand-in is a substitute teacher. A group is a class or a department,
 // such as a club. A note records leave, and a correction overrides a person's attendance by hand.
 
-// rights is the permissions table. It has one row for each capacity, and each entry of a row reads "for these people,
-// on these days, these actions are allowed". For example, the counsellor may view all pupils on any day. A caller has
-// all permissions of each capacity that applies, and a [Scope] computes its results from this table alone.
+// permissions is the permissions table. It has one row for each capacity, and each entry of a row reads "for these
+// people, on these days, these actions are allowed". For example, the counsellor may view all pupils on any day. A
+// caller has all permissions of each capacity that applies, and a [Scope] computes its results from this table alone.
 // docs/integrate/rights.md lists the same permissions for users, and a test compares the two.
 //
 // Two other checks apply, too. The [Access] of a route decides whether the caller may use the route at all, and so
 // distinguishes a kiosk from a wall display. Package facts has the rules for each kind of record: only an administrator
 // changes a closed month, pupils only request notes, and approving or correcting needs another person.
-var rights = [...][]right{
+var permissions = [...][]permission{
 	administrator: {
 		{everyone, anyDay, ordinary | seeGuardians | changeGuardians | tellParents | reissue | copyTotals},
 		{everyone, anyDay, seeLessons | changeLessons | setHours | reachBack | closeMonth | nameStandIns},
@@ -49,8 +49,8 @@ var rights = [...][]right{
 	widerPrincipal: {{everyone, anyDay, change | reachBack | closeMonth | nameStandIns | copyTotals}},
 }
 
-// right is a permission: it allows some actions for some people on some days.
-type right struct {
+// permission is a permission: it allows some actions for some people on some days.
+type permission struct {
 	audience audience
 	days     span
 	what     action
@@ -73,12 +73,12 @@ const (
 	groupDevice // a device whose token names groups
 
 	actingTeacher  // a standIn who also runs the class as its acting homeroom teacher
-	widerTeacher   // homeroomTeacher, while settings.WiderRights is on
-	widerPrincipal // principal, while settings.WiderRights is on
+	widerTeacher   // homeroomTeacher, while settings.WiderPermissions is on
+	widerPrincipal // principal, while settings.WiderPermissions is on
 )
 
 // capacities records which capacities apply to a caller.
-type capacities [len(rights)]bool
+type capacities [len(permissions)]bool
 
 // capacities returns the capacities of the caller on the route. user is the caller as the current state has it, and
 // groups are the groups that a device's token names.
@@ -215,7 +215,7 @@ func (held capacities) grant(what action, days attendance.DayRange, duties Dutie
 		if !applies {
 			continue
 		}
-		for _, r := range rights[who] {
+		for _, r := range permissions[who] {
 			if r.what&what != what {
 				continue
 			}
@@ -246,7 +246,7 @@ func (held capacities) grant(what action, days attendance.DayRange, duties Dutie
 }
 
 // addCurrentDay adds a permission for the currentDay or the deskDay, if it covers the days.
-func (g *grant) addCurrentDay(r right, days attendance.DayRange, duties Duties) {
+func (g *grant) addCurrentDay(r permission, days attendance.DayRange, duties Duties) {
 	if !duties.isCurrent(days) {
 		return
 	}

@@ -76,7 +76,7 @@ type Access struct {
 	FrontDesk bool
 	// OrPrincipal extends FrontDesk to the principal, whatever the settings are.
 	OrPrincipal bool
-	// Principal admits the principal in the same way as FrontDesk, but only while settings.WiderRights is on.
+	// Principal admits the principal in the same way as FrontDesk, but only while settings.WiderPermissions is on.
 	Principal bool
 }
 
@@ -100,7 +100,7 @@ var (
 	// TodaysHours are the callers who may set today's hours and close the school for today: FrontDesk, and the
 	// principal.
 	TodaysHours = Access{Reach: Admins.Reach, FrontDesk: true, OrPrincipal: true}
-	// Principal are administrators, and the principal while settings.WiderRights is on.
+	// Principal are administrators, and the principal while settings.WiderPermissions is on.
 	Principal = Access{Reach: Admins.Reach, Principal: true}
 	Staff     = Access{Reach: [Kinds]Reach{Teacher: Group, Admin: All}}
 	// SignedIn are all users.
@@ -134,7 +134,7 @@ func (a Access) Check(c *Caller) error {
 	case a.Reach[kind] != None, (a.FrontDesk || a.Principal) && kind == Teacher:
 		return nil
 	case kind == Guest:
-		return ErrNoSession
+		return ErrNoSignIn
 	}
 	return wrongRole(a.ruleFor(c))
 }
@@ -144,8 +144,8 @@ func (a Access) ruleFor(c *Caller) problem.Rule {
 	switch {
 	case a.Reach[Admin] == None:
 		return problem.RuleDevicesOnly
-	case !c.HasSession():
-		return problem.RuleNeedsSession
+	case !c.HasSignIn():
+		return problem.RuleNeedsSignIn
 	case a.Reach[Teacher] != None, a.FrontDesk:
 		return problem.RuleStaffOnly
 	case a.Principal:
@@ -156,7 +156,7 @@ func (a Access) ruleFor(c *Caller) problem.Rule {
 
 // wrongRole returns the problem of a caller who lacks the required role.
 func wrongRole(rule problem.Rule) error {
-	return problem.Forbidden(rule, "This needs another role.").Because(ErrNoRights)
+	return problem.Forbidden(rule, "This needs another role.").Because(ErrNoPermission)
 }
 
 // errNoScope reveals a bug in a handler: it has forgotten to check the caller's permissions.

@@ -31,7 +31,7 @@ type Scope struct {
 	Viewer attendance.User // the caller; zero for a device, and the child for a guardian
 
 	caller     *Caller
-	capacities capacities     // the caller's roles and duties, which select rows of the table in rights.go
+	capacities capacities     // the caller's roles and duties, which select rows of the table in permissions.go
 	duties     Duties         // a teacher's extra tasks at this time, such as front desk or substitute
 	groups     []uint64       // the groups of which a teacher is in charge, or that a device's token names
 	taught     []taughtPeriod // when the teacher was in charge of which group; nil until readOwnPeriods
@@ -92,11 +92,11 @@ func (s *Scope) readUser() error {
 	u, err := s.User(s.caller.User.ID)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
-		return ErrNoSession
+		return ErrNoSignIn
 	case err != nil:
 		return err
 	case !u.Active:
-		return ErrNoSession
+		return ErrNoSignIn
 	case u.Role != s.caller.User.Role:
 		return wrongRole(problem.RuleRoleChanged)
 	}

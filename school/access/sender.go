@@ -17,23 +17,23 @@ import (
 // Sender returns the session that authorizes the caller. It is zero for a device or an API token.
 func (c *Caller) Sender() attendance.Sender {
 	if c.Child != 0 {
-		return attendance.Sender{Session: c.claims.ID, Secret: c.secret}
+		return attendance.Sender{SignIn: c.claims.ID, Secret: c.secret}
 	}
-	if !c.HasSession() {
+	if !c.HasSignIn() {
 		return attendance.Sender{}
 	}
 	return attendance.Sender{
-		Role: c.User.Role, Session: c.claims.ID, Epoch: c.claims.Epoch, Global: c.claims.Global, Secret: c.secret,
+		Role: c.User.Role, SignIn: c.claims.ID, Epoch: c.claims.Epoch, Global: c.claims.Global, Secret: c.secret,
 	}
 }
 
-// ErrNoRights is the cause of the problems of a caller who lacks a valid session or token, or the role. No further
+// ErrNoPermission is the cause of the problems of a caller who lacks a valid session or token, or the role. No further
 // change of that caller can succeed.
-var ErrNoRights = errors.New("caller has no permissions")
+var ErrNoPermission = errors.New("caller has no permissions")
 
-// checkSession returns a problem if the caller's session is invalid in tx. It uses the state machine's own check.
-func (c *Caller) checkSession(tx *store.ReadTx) error {
-	if !c.HasSession() {
+// checkSignIn returns a problem if the caller's session is invalid in tx. It uses the state machine's own check.
+func (c *Caller) checkSignIn(tx *store.ReadTx) error {
+	if !c.HasSignIn() {
 		return nil
 	}
 	reason, err := fsm.CheckSender(tx, c.User.ID, c.Sender())
@@ -62,7 +62,7 @@ func (c *Caller) ConfirmIfLed(ctx context.Context) error {
 // senderOf returns the Sender for a change. It is zero for a device or an API token, which the state machine checks
 // by the command's principal.
 func (c *Caller) senderOf(body attendance.Body) attendance.Sender {
-	end, isEnd := body.(attendance.EndSession)
+	end, isEnd := body.(attendance.EndSignIn)
 	if c.Child == 0 && isEnd && c.IsCurrent(end.UserID, end.ID) { // Ending one's own session needs no permissions.
 		return attendance.Sender{}
 	}

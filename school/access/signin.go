@@ -28,22 +28,22 @@ type Claims struct {
 	Global  uint64 // the cluster's session epoch; raising the stored epoch ends all sessions
 	Issued  attendance.Millis
 	Expires attendance.Millis
-	ID      attendance.SessionID
+	ID      attendance.SignInID
 }
 
-// Session returns the session as the state lists it.
-func (c Claims) Session() attendance.SignIn {
+// SignIn returns the session as the state lists it.
+func (c Claims) SignIn() attendance.SignIn {
 	return attendance.SignIn{
 		UserID: c.User, ID: c.ID, Epoch: c.Epoch, Global: c.Global, Issued: c.Issued, Expires: c.Expires,
 	}
 }
 
-// SessionLife returns how long the sessions of a user last.
-func SessionLife(u attendance.User) time.Duration {
+// SignInLife returns how long the sessions of a user last.
+func SignInLife(u attendance.User) time.Duration {
 	if u.Role == attendance.Admin {
 		return 12 * time.Hour
 	}
-	return time.Duration(attendance.MaxSessionLife) * time.Millisecond
+	return time.Duration(attendance.MaxSignInLife) * time.Millisecond
 }
 
 // expiry returns when a session expires. If the user has become an administrator since the sign-in, the shorter life of
@@ -52,7 +52,7 @@ func expiry(s attendance.SignIn, u attendance.User) attendance.Millis {
 	if u.Role != attendance.Admin {
 		return s.Expires
 	}
-	return min(s.Expires, attendance.MillisOf(s.Issued.Time().Add(SessionLife(u))))
+	return min(s.Expires, attendance.MillisOf(s.Issued.Time().Add(SignInLife(u))))
 }
 
 const (
@@ -63,7 +63,7 @@ const (
 )
 
 // SecretName is the name of the replicated secret that signs sessions.
-const SecretName = attendance.SessionSecret
+const SecretName = attendance.SignInSecret
 
 // NewSecret returns the command that replaces the secret of sessions, and so invalidates all tokens.
 func NewSecret(rand io.Reader) (attendance.RotateSecret, error) {
@@ -80,8 +80,8 @@ func RandomBytes(rand io.Reader, n int) ([]byte, error) {
 	return b, nil
 }
 
-// ErrNoSession is the problem of a request without a valid session.
-var ErrNoSession = problem.New(problem.CodeUnauthenticated, "Sign in at POST /api/v1/session.").Because(ErrNoRights)
+// ErrNoSignIn is the problem of a request without a valid session.
+var ErrNoSignIn = problem.New(problem.CodeUnauthenticated, "Sign in at POST /api/v1/session.").Because(ErrNoPermission)
 
 // Sign returns the token.
 func (c Claims) Sign(secret []byte) string {
@@ -118,16 +118,16 @@ func OpenToken(token string, secrets ...[]byte) (c Claims, ok bool) {
 	return c, false
 }
 
-// userOf returns the identity for a session token, or ErrNoSession if the token is invalid or its session has ended.
+// userOf returns the identity for a session token, or ErrNoSignIn if the token is invalid or its session has ended.
 func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, error) {
-	secret, err := SessionSecret(tx)
+	secret, err := SignInSecret(tx)
 	if err != nil {
 		return identity{}, err
 	}
 	// Check the signature, the expiry and the cluster's epoch.
 	s, ok := OpenToken(token, secret.Value, secret.Previous)
-	if !ok || now >= s.Expires || s.Global < tx.Meta().SessionEpoch {
-		return identity{}, ErrNoSession
+	if !ok || now >= s.Expires || s.Global < tx.Meta().SignInEpoch {
+		return identity{}, ErrNoSignIn
 	}
 	user, err := tx.User(s.User)
 	switch {
@@ -139,25 +139,25 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 	}
 	// Check that the user is active, and that no sign-out or new epoch has ended the session. A new session may not be
 	// stored yet, and is valid nevertheless.
-	isSignedOut, err := tx.IsSignedOut(s.Session())
+	isSignedOut, err := tx.IsSignedOut(s.SignIn())
 	if err != nil {
 		return identity{}, err
 	}
-	expires := expiry(s.Session(), user)
-	if !user.Active || s.Epoch < user.SessionEpoch || isSignedOut || now >= expires {
-		return identity{}, ErrNoSession
+	expires := expiry(s.SignIn(), user)
+	if !user.Active || s.Epoch < user.SignInEpoch || isSignedOut || now >= expires {
+		return identity{}, ErrNoSignIn
 	}
 	// A token with a later epoch may come from a password change that this node has not applied yet. The stored
 	// password's flag is then out of date.
-	temporary := s.Epoch == user.SessionEpoch && tx.HasTemporaryPassword(user.ID)
+	temporary := s.Epoch == user.SignInEpoch && tx.HasTemporaryPassword(user.ID)
 	return identity{
 		User: user, Expires: expires, HasTemporaryPassword: temporary,
 		leaves: endOfLastDay(tx, user), claims: s, secret: secret.ID, principals: tx.Principals(),
 	}, nil
 }
 
-// SessionSecret returns the secret that signs sessions. A new cluster is not ready until it has one.
-func SessionSecret(tx *store.ReadTx) (attendance.Secret, error) {
+// SignInSecret returns the secret that signs sessions. A new cluster is not ready until it has one.
+func SignInSecret(tx *store.ReadTx) (attendance.Secret, error) {
 	secret, err := tx.Secret(SecretName)
 	if errors.Is(err, store.ErrNotFound) {
 		return secret, problem.New(problem.CodeNotReady, "The cluster is being set up. Try again in a moment.")
@@ -171,9 +171,9 @@ type ListedSignIn struct {
 	Current bool // this is the session that has sent the request
 }
 
-// Sessions returns the valid sessions of a user that the state lists, newest first. If the user is the caller, the
+// SignIns returns the valid sessions of a user that the state lists, newest first. If the user is the caller, the
 // caller's own session comes first, even if it is not stored yet, and device is its device name.
-func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedSignIn, err error) {
+func (c *Caller) SignIns(s *Scope, user uint64, device string) (valid []ListedSignIn, err error) {
 	if err := s.Need(user); err != nil {
 		return nil, err
 	}
@@ -181,8 +181,8 @@ func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedS
 	if err != nil {
 		return nil, err
 	}
-	if user == c.User.ID && c.HasSession() {
-		own := c.claims.Session()
+	if user == c.User.ID && c.HasSignIn() {
+		own := c.claims.SignIn()
 		own.Expires, own.Device = c.Expires, device
 		valid = append(valid, ListedSignIn{SignIn: own, Current: true})
 	}
@@ -192,7 +192,7 @@ func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedS
 	}
 	for _, row := range stored {
 		row.Expires = expiry(row.SignIn, u)
-		over := row.Ended || row.Outdated(u, s.Meta().SessionEpoch) || row.Expires <= s.Now()
+		over := row.Ended || row.Outdated(u, s.Meta().SignInEpoch) || row.Expires <= s.Now()
 		if !over && !c.IsCurrent(user, row.ID) {
 			valid = append(valid, ListedSignIn{SignIn: row.SignIn})
 		}
@@ -204,6 +204,6 @@ func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedS
 func (c *Caller) Claims() Claims { return c.claims }
 
 // IsCurrent reports whether a session is the caller's own.
-func (c *Caller) IsCurrent(user uint64, id attendance.SessionID) bool {
-	return c.HasSession() && user == c.User.ID && id == c.claims.ID
+func (c *Caller) IsCurrent(user uint64, id attendance.SignInID) bool {
+	return c.HasSignIn() && user == c.User.ID && id == c.claims.ID
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestMalformedSessionTokenIsRefused(t *testing.T) {
+func TestMalformedSignInTokenIsRefused(t *testing.T) {
 	t.Parallel()
 	secret, claims := []byte("secret"), Claims{User: 1}
 	valid := claims.Sign(secret)

@@ -7,12 +7,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Marks are flags of a login session that are known only at sign-in, such as whether the password is guessable. They
-// are encoded in the session's id. So the token's signature covers them, and they need no quorum.
+// SignInFlags are flags of a login session that are known only at sign-in, such as whether the password is guessable.
+// They are encoded in the session's id. So the token's signature covers them, and they need no quorum.
 //
-// From the highest bit down, an id consists of the 22 bits of marksTag, two flags and 40 random bits. A cookie from
+// From the highest bit down, an id consists of the 22 bits of flagsTag, two flags and 40 random bits. A cookie from
 // release 0.4.0 or earlier has an entirely random id, so one in four million has the tag by chance.
-type Marks struct {
+type SignInFlags struct {
 	IsChecked   bool // the id has the tag, so the other fields are known
 	IsGuessable bool // the password is made of known names; see password.Names
 	FromOutside bool // the sign-in has come from the internet, through a tunnel
@@ -23,36 +23,36 @@ const (
 	guessableBit = 1 << randomBits
 	outsideBit   = guessableBit << 1
 	tagShift     = randomBits + 2
-	marksTag     = 0x1a_b1d5 // an arbitrary pattern that identifies an id with marks
+	flagsTag     = 0x1a_b1d5 // an arbitrary pattern that identifies an id with marks
 )
 
-// NewSessionID returns a random session id that encodes m. [MarksOf] always reports IsChecked for it.
-func NewSessionID(rand io.Reader, m Marks) (attendance.SessionID, error) {
+// NewSignInID returns a random session id that encodes m. [FlagsOf] always reports IsChecked for it.
+func NewSignInID(rand io.Reader, m SignInFlags) (attendance.SignInID, error) {
 	random, err := RandomBytes(rand, 8)
 	if err != nil {
 		return 0, err
 	}
 
-	id := marksTag<<tagShift | binary.BigEndian.Uint64(random)>>(64-randomBits)
+	id := flagsTag<<tagShift | binary.BigEndian.Uint64(random)>>(64-randomBits)
 	if m.IsGuessable {
 		id |= guessableBit
 	}
 	if m.FromOutside {
 		id |= outsideBit
 	}
-	return attendance.SessionID(id), nil
+	return attendance.SignInID(id), nil
 }
 
-// MarksOf returns the marks in a session id. They are zero for an id from a release without marks.
-func MarksOf(id attendance.SessionID) Marks {
-	if id>>tagShift != marksTag {
-		return Marks{}
+// FlagsOf returns the marks in a session id. They are zero for an id from a release without marks.
+func FlagsOf(id attendance.SignInID) SignInFlags {
+	if id>>tagShift != flagsTag {
+		return SignInFlags{}
 	}
-	return Marks{IsChecked: true, IsGuessable: id&guessableBit != 0, FromOutside: id&outsideBit != 0}
+	return SignInFlags{IsChecked: true, IsGuessable: id&guessableBit != 0, FromOutside: id&outsideBit != 0}
 }
 
 // MayBeGuessed reports whether the caller has a session whose password is guessable, or was never checked.
 func (c *Caller) MayBeGuessed() bool {
-	m := MarksOf(c.claims.ID)
-	return c.HasSession() && (m.IsGuessable || !m.IsChecked)
+	m := FlagsOf(c.claims.ID)
+	return c.HasSignIn() && (m.IsGuessable || !m.IsChecked)
 }

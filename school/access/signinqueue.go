@@ -18,9 +18,9 @@ const (
 	retryPause = time.Second
 )
 
-// SessionQueue replicates sign-ins and sign-outs in the background, because neither may wait for a quorum. It keeps
+// SignInQueue replicates sign-ins and sign-outs in the background, because neither may wait for a quorum. It keeps
 // them in memory only. Its methods may be called concurrently.
-type SessionQueue struct {
+type SignInQueue struct {
 	cluster           Cluster
 	log               *slog.Logger
 	signIns, signOuts chan attendance.Command
@@ -28,10 +28,10 @@ type SessionQueue struct {
 	running           sync.WaitGroup
 }
 
-// StartSessionQueue starts a SessionQueue. End it with Close.
-func StartSessionQueue(n Cluster, log *slog.Logger) *SessionQueue {
+// StartSignInQueue starts a SignInQueue. End it with Close.
+func StartSignInQueue(n Cluster, log *slog.Logger) *SignInQueue {
 	ctx, stop := context.WithCancel(context.Background())
-	q := &SessionQueue{
+	q := &SignInQueue{
 		cluster: n, log: log, stop: stop,
 		signIns: make(chan attendance.Command, maxQueued), signOuts: make(chan attendance.Command, maxQueued),
 	}
@@ -41,28 +41,28 @@ func StartSessionQueue(n Cluster, log *slog.Logger) *SessionQueue {
 }
 
 // Close drops the commands that wait. It may be called again.
-func (q *SessionQueue) Close() {
+func (q *SignInQueue) Close() {
 	q.stop()
 	q.running.Wait()
 }
 
-// ListSession adds a new session to the list of its user, later. A sign-in from the internet (through a tunnel) also
+// ListSignIn adds a new session to the list of its user, later. A sign-in from the internet (through a tunnel) also
 // enters the audit trail. It does not block.
-func (q *SessionQueue) ListSession(s attendance.SignIn) {
-	if MarksOf(s.ID).FromOutside {
+func (q *SignInQueue) ListSignIn(s attendance.SignIn) {
+	if FlagsOf(s.ID).FromOutside {
 		q.add(q.signIns, s.UserID, "sign-in-"+s.ID.String(), useOf(SignInAction, s.UserID, s.Device))
 	}
-	q.add(q.signIns, s.UserID, "", attendance.ListSession(s))
+	q.add(q.signIns, s.UserID, "", attendance.ListSignIn(s))
 }
 
-// EndSession ends a session, later. It does not block.
-func (q *SessionQueue) EndSession(s attendance.SignIn) {
-	q.add(q.signOuts, s.UserID, "", attendance.EndSession(s))
+// EndSignIn ends a session, later. It does not block.
+func (q *SignInQueue) EndSignIn(s attendance.SignIn) {
+	q.add(q.signOuts, s.UserID, "", attendance.EndSignIn(s))
 }
 
 // add queues a command of a user, or drops it if the queue is full. A command without an idempotency key must be safe
 // to repeat.
-func (q *SessionQueue) add(commands chan<- attendance.Command, user uint64, key string, body attendance.Body) {
+func (q *SignInQueue) add(commands chan<- attendance.Command, user uint64, key string, body attendance.Body) {
 	by := attendance.Principal{Kind: attendance.UserPrincipal, ID: user}
 	select {
 	case commands <- attendance.Command{Principal: by, Key: key, Node: q.cluster.Node.Name(), Body: body}:
@@ -73,7 +73,7 @@ func (q *SessionQueue) add(commands chan<- attendance.Command, user uint64, key 
 }
 
 // drain proposes commands in order, until ctx ends.
-func (q *SessionQueue) drain(ctx context.Context, commands <-chan attendance.Command) {
+func (q *SignInQueue) drain(ctx context.Context, commands <-chan attendance.Command) {
 	for {
 		select {
 		case c := <-commands:
@@ -85,7 +85,7 @@ func (q *SessionQueue) drain(ctx context.Context, commands <-chan attendance.Com
 }
 
 // retry proposes a command until it is decided or ctx ends.
-func (q *SessionQueue) retry(ctx context.Context, c attendance.Command) {
+func (q *SignInQueue) retry(ctx context.Context, c attendance.Command) {
 	for ctx.Err() == nil {
 		_, err := q.cluster.Submit(ctx, c)
 		if err == nil {
@@ -111,7 +111,7 @@ func (n Cluster) ListIfNeeded(ctx context.Context, s attendance.SignIn) error {
 	ctx, cancel := context.WithTimeout(ctx, n.Budget)
 	defer cancel()
 	by := attendance.Principal{Kind: attendance.UserPrincipal, ID: s.UserID}
-	command := attendance.Command{Principal: by, Node: n.Node.Name(), Body: attendance.ListSession(s)}
+	command := attendance.Command{Principal: by, Node: n.Node.Name(), Body: attendance.ListSignIn(s)}
 	result, err := n.Submit(ctx, command)
 	if err != nil {
 		return err

@@ -8,11 +8,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-func TestNewSessionIsStoredAtOnceOnlyIfPastSignOutsCoverIt(t *testing.T) {
+func TestNewSignInIsStoredAtOnceOnlyIfPastSignOutsCoverIt(t *testing.T) {
 	t.Parallel()
 	s := schooltest.New(t)
 	user := s.AddUser("Guru", attendance.Teacher)
-	session := func(id attendance.SessionID) attendance.SignIn {
+	signIn := func(id attendance.SignInID) attendance.SignIn {
 		return attendance.SignIn{UserID: user, ID: id, Issued: s.Now(), Expires: s.Now() + 60_000}
 	}
 	want := func(x attendance.SignIn, wantSignedOut bool, wantRows int) {
@@ -28,14 +28,14 @@ func TestNewSessionIsStoredAtOnceOnlyIfPastSignOutsCoverIt(t *testing.T) {
 			return nil
 		}))
 	}
-	s.Must(s.Cluster.ListIfNeeded(t.Context(), session(1)))
-	want(session(1), false, 0)
+	s.Must(s.Cluster.ListIfNeeded(t.Context(), signIn(1)))
+	want(signIn(1), false, 0)
 
 	// The clock ran ahead, a sign-out from that time expired, and the clock was set back.
-	past := session(store.PastSignOuts)
+	past := signIn(store.PastSignOuts)
 	past.Issued, past.Expires = past.Issued+attendance.DayMillis, past.Expires+attendance.DayMillis
-	s.DoAs(attendance.Principal{Kind: attendance.UserPrincipal, ID: user}, attendance.EndSession(past))
-	want(session(2), true, 1)
-	s.Must(s.Cluster.ListIfNeeded(t.Context(), session(2)))
-	want(session(2), false, 2)
+	s.DoAs(attendance.Principal{Kind: attendance.UserPrincipal, ID: user}, attendance.EndSignIn(past))
+	want(signIn(2), true, 1)
+	s.Must(s.Cluster.ListIfNeeded(t.Context(), signIn(2)))
+	want(signIn(2), false, 2)
 }

@@ -10,25 +10,25 @@ import (
 
 // SignOut ends the caller's session on all nodes. It needs a quorum.
 func (c *Caller) SignOut(ctx context.Context, key string) error {
-	_, err := c.Change(ctx, key, attendance.EndSession(c.claims.Session()))
+	_, err := c.Change(ctx, key, attendance.EndSignIn(c.claims.SignIn()))
 	return err
 }
 
 // SignOutOnce ends the caller's session under a new key, for a request that is never repeated.
 func (c *Caller) SignOutOnce(ctx context.Context) error {
-	_, err := c.Step(ctx, attendance.EndSession(c.claims.Session()))
+	_, err := c.Step(ctx, attendance.EndSignIn(c.claims.SignIn()))
 	return err
 }
 
 // SignOutEverywhere ends all sessions of the caller.
 func (c *Caller) SignOutEverywhere(ctx context.Context, key string) error {
-	_, err := c.Change(ctx, key, attendance.BumpSessionEpoch{UserID: c.User.ID})
+	_, err := c.Change(ctx, key, attendance.BumpSignInEpoch{UserID: c.User.ID})
 	return err
 }
 
-// EndSession ends a session that Sessions has returned, and reports whether it is the caller's own. id is the text of
-// an attendance.SessionID.
-func (c *Caller) EndSession(ctx context.Context, key string, user uint64, id string) (own bool, err error) {
+// EndSignIn ends a session that Sessions has returned, and reports whether it is the caller's own. id is the text of
+// an attendance.SignInID.
+func (c *Caller) EndSignIn(ctx context.Context, key string, user uint64, id string) (own bool, err error) {
 	if err := c.Need(ctx, user); err != nil {
 		return false, err
 	}
@@ -36,19 +36,19 @@ func (c *Caller) EndSession(ctx context.Context, key string, user uint64, id str
 	if err != nil {
 		return false, store.ErrNotFound
 	}
-	if c.IsCurrent(user, attendance.SessionID(number)) {
+	if c.IsCurrent(user, attendance.SignInID(number)) {
 		return true, c.SignOut(ctx, key)
 	}
 
 	var stored store.SignIn
 	err = c.Find(ctx, func(s *Scope) (err error) {
-		stored, err = s.SignIn(user, attendance.SessionID(number))
+		stored, err = s.SignIn(user, attendance.SignInID(number))
 		return err
 	})
 	if err != nil {
 		return false, err
 	}
-	_, err = c.Change(ctx, key, attendance.EndSession(stored.SignIn))
+	_, err = c.Change(ctx, key, attendance.EndSignIn(stored.SignIn))
 	return false, err
 }
 
@@ -70,7 +70,7 @@ func (c *Caller) SignOutAll(ctx context.Context, key string) error {
 	if key, err = NewKey(c.cluster.Rand); err != nil {
 		return err
 	}
-	bump, err := c.Command(key, attendance.BumpSessionEpoch{})
+	bump, err := c.Command(key, attendance.BumpSignInEpoch{})
 	if err != nil {
 		return err
 	}

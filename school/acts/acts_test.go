@@ -203,7 +203,7 @@ func TestChangesHaveSentencesWithWhatWasBefore(t *testing.T) {
 		attendance.PutUser{UserID: budi, Name: "Budi S"},
 		attendance.Join{GroupID: x2, Users: []uint64{citra}, DayRange: schooltest.Monday.Onwards()},
 		attendance.Join{GroupID: x2, Users: []uint64{ani}, DayRange: schooltest.Tuesday.Onwards()},
-		settings.Gate.Put(false), settings.WiderRights.Put(true), settings.Gate.Put(true),
+		settings.Gate.Put(false), settings.WiderPermissions.Put(true), settings.Gate.Put(true),
 		attendance.PutItem{Name: "logo", Value: []byte("png")},
 		attendance.Audit{Action: "of.tomorrow"},
 	)

@@ -206,9 +206,9 @@ func (w *writer) correction(e attendance.Event, deed string, x attendance.Correc
 	return l
 }
 
-// letters formats the number of people with each attendance code, as in "32 present, 1 sick". The code 0 counts the
+// codes formats the number of people with each attendance code, as in "32 present, 1 sick". The code 0 counts the
 // people who were not in the room, and whose code is unknown.
-func (w *writer) letters(counts map[attendance.Code]int) string {
+func (w *writer) codes(counts map[attendance.Code]int) string {
 	var l Line
 	for code := attendance.Present; code <= attendance.Absent; code++ {
 		if n := counts[code]; n > 0 {
@@ -224,7 +224,7 @@ func (w *writer) lessonCounts(x attendance.Lesson) string {
 	if x.State == attendance.LessonCancelled {
 		return w.lang.Text("log.cancelled")
 	}
-	return w.letters(map[attendance.Code]int{
+	return w.codes(map[attendance.Code]int{
 		attendance.Present: len(x.Present), attendance.Late: len(x.Late), 0: len(x.Missing),
 	})
 }
@@ -260,19 +260,19 @@ func (w *writer) rollCounts(call attendance.RollCall, a *act) string {
 	for _, user := range call.Missing {
 		code := entered[user]
 		if code == 0 {
-			code = w.letterOfMissing(user, call, a.lead().Seq)
+			code = w.codeOfMissing(user, call, a.lead().Seq)
 		}
 		counts[code]++
 	}
-	return w.letters(counts)
+	return w.codes(counts)
 }
 
-// letterOfMissing returns the attendance code that a pupil marked absent had at the roll call with the given seq, or 0
+// codeOfMissing returns the attendance code that a pupil marked absent had at the roll call with the given seq, or 0
 // if that is uncertain.
 //
 // For example, a roll call at 07:15 marks Ani, Budi and Citra absent. Ani has a note from 06:20, so she is sick. Budi
 // checked in at 06:50, so he is only not in the room. Nothing else is known about Citra, so she is absent.
-func (w *writer) letterOfMissing(user uint64, call attendance.RollCall, seq uint64) attendance.Code {
+func (w *writer) codeOfMissing(user uint64, call attendance.RollCall, seq uint64) attendance.Code {
 	facts, errFacts := w.tx.FactsAbout(user, call.Days())
 	seen, err := w.tx.Observations(user, call.Days())
 	if !w.ok(errFacts) || !w.ok(err) {

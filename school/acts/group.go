@@ -111,7 +111,7 @@ func seriesOf(c command) series {
 	if n, ok := contentOf(e).(attendance.Notice); ok && e.Principal.Kind == attendance.SystemPrincipal {
 		return series{name: fmt.Sprint("messages ", n.Day, n.Session, n.Type()), pause: longPause}
 	}
-	if isOfShift(e) {
+	if isOfTimeCorrection(e) {
 		return series{name: "shift", pause: longPause}
 	}
 	if isAcceptedLine(e) {
@@ -202,7 +202,8 @@ func (c *command) causes(e attendance.Event) bool {
 	if e.Key != "" || e.Index != c.Index {
 		return false
 	}
-	if isOfShift(c.Event) { // A time correction decides check-ins again, and their events keep the original sender.
+	// A time correction decides check-ins again, and their events keep the original sender.
+	if isOfTimeCorrection(c.Event) {
 		return e.Type != attendance.AuditNoted
 	}
 	if senderOf(e) != senderOf(c.Event) {
@@ -284,7 +285,7 @@ func (g *grouper) add(e attendance.Event, named store.NamedCommand) {
 	}
 	g.current.commands = append(g.current.commands, c)
 
-	if s == (series{}) || startsShift(e) { // The act begins here.
+	if s == (series{}) || startsTimeCorrection(e) { // The act begins here.
 		g.current.series = series{}
 		return
 	}

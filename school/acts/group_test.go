@@ -58,7 +58,7 @@ func TestAcceptedLinesOfAMachineAreOneAct(t *testing.T) {
 
 func TestImportTakesInNoOtherAct(t *testing.T) {
 	s := newSchool(t)
-	signOut := attendance.BumpSessionEpoch{UserID: agus}
+	signOut := attendance.BumpSignInEpoch{UserID: agus}
 	s.step(s.caller(ratna), signOut)
 	s.under(ratna, "import.a", attendance.PutGroup{Name: "X-3", Kind: attendance.Class})
 	s.step(s.caller(ratna), signOut)

@@ -51,7 +51,7 @@ func kindOf(e attendance.Event) Kind {
 		return Attendance
 	case attendance.Fact:
 		return kindOfFact(d.Kind())
-	case attendance.UserChange, attendance.SessionsChange, attendance.SessionEnd, attendance.GroupChange,
+	case attendance.UserChange, attendance.SignInsChange, attendance.SignInEnd, attendance.GroupChange,
 		attendance.MembershipChange, attendance.Promotion:
 		return People
 	case attendance.UndoStep:
@@ -128,15 +128,15 @@ func isAcceptedLine(e attendance.Event) bool {
 	return isCheckIn(e) && tap.ByBadge() && e.Key == "" && e.Principal.Kind == attendance.UserPrincipal
 }
 
-// isOfShift reports whether an event is a step in the correction of a wrong clock.
-func isOfShift(e attendance.Event) bool {
+// isOfTimeCorrection reports whether an event is a step in the correction of a wrong clock.
+func isOfTimeCorrection(e attendance.Event) bool {
 	tap, _ := e.Detail.(attendance.Tap)
 	withdraws := e.Type == attendance.RecordWithdrawn && tap.CopyOf == 0
-	return startsShift(e) || noteOf(e).Action == attendance.ShiftedAction || withdraws
+	return startsTimeCorrection(e) || noteOf(e).Action == attendance.ShiftedAction || withdraws
 }
 
-// startsShift reports whether an event is the audit note with which such a correction begins.
-func startsShift(e attendance.Event) bool {
+// startsTimeCorrection reports whether an event is the audit note with which such a correction begins.
+func startsTimeCorrection(e attendance.Event) bool {
 	return strings.HasSuffix(noteOf(e).Action, ".shift_started")
 }
 

@@ -167,7 +167,7 @@ func (a *act) isAboutOne(users int) bool {
 	switch lead.Type {
 	case attendance.AuditNoted: // The note announces the other commands, or begins the correction of a wrong clock.
 		isOther := func(c command) bool { return c.Seq != lead.Seq && !announces(lead.Event, c.Event) }
-		return startsShift(lead.Event) || !slices.ContainsFunc(a.commands, isOther)
+		return startsTimeCorrection(lead.Event) || !slices.ContainsFunc(a.commands, isOther)
 	case attendance.UserCreated: // One person was added by hand. An import would use steps.
 		return users == 1 && access.StepsOf(lead.Key) == ""
 	case attendance.GroupCreated: // A group was created, and then filled.
@@ -266,13 +266,13 @@ func (w *writer) event(c command) Line {
 		l = w.promotion(e, d)
 	case attendance.ParamsChange:
 		l = w.params(e, d.Params)
-	case attendance.SessionsChange:
+	case attendance.SignInsChange:
 		whom := name(w.lang.Text("log.everyone"))
 		if d.UserID != 0 {
 			whom = w.user(d.UserID)
 		}
 		l.Sentence = w.sentence(e, deed, whom)
-	case attendance.SessionEnd:
+	case attendance.SignInEnd:
 		l.Sentence = w.sentence(e, deed, w.user(d.UserID))
 	case attendance.TokenChange:
 		l.Sentence = w.sentence(e, deed, w.named(d.Name, "log.no_device"))

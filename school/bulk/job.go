@@ -100,7 +100,7 @@ func Run(ctx context.Context, owner *access.Caller, random io.Reader, job jobs.T
 		return jobs.Result{}, fmt.Errorf("%w: cannot decode task: %w", jobs.ErrPermanent, err)
 	}
 	if !t.mayOwn(owner) {
-		return jobs.Result{}, access.ErrNoRights
+		return jobs.Result{}, access.ErrNoPermission
 	}
 
 	r := result{Outcome: t.run(ctx, owner, random)}
@@ -108,7 +108,7 @@ func Run(ctx context.Context, owner *access.Caller, random io.Reader, job jobs.T
 		// A refusal, such as a missing reason, is stored as the job's outcome. Any other error, and a loss of the
 		// owner's permissions, fails this run.
 		refusal := *problem.Of(r.Err)
-		if !refusal.IsRefusal() || errors.Is(r.Err, access.ErrNoRights) {
+		if !refusal.IsRefusal() || errors.Is(r.Err, access.ErrNoPermission) {
 			return jobs.Result{}, r.Err
 		}
 		r.Refusal = refusal.Because(nil)

@@ -110,7 +110,7 @@ func TestJobNeedsThePresentPermissionsOfItsOwner(t *testing.T) {
 	for _, kind := range []bulk.Kind{bulk.IssueCards, bulk.CloseMonth} {
 		s := schooltest.New(t)
 		teacher := s.AddUser("Guru", attendance.Teacher)
-		if err := run(s, teacher, prepare(s, kind)); !errors.Is(err, access.ErrNoRights) {
+		if err := run(s, teacher, prepare(s, kind)); !errors.Is(err, access.ErrNoPermission) {
 			t.Errorf("%s: the job of a teacher ended with %v", kind, err)
 		}
 	}

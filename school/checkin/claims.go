@@ -32,7 +32,7 @@ func (svc *Service) withClaim(
 	user := cmp.Or(b.UserID, c.User.ID)
 	// Read the user's schedule for the claimed day, unless the claim is older than cutoff.
 	var cutoff attendance.Millis
-	var facts attendance.JudgeInput
+	var facts attendance.EvalInput
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
 		cutoff, err = s.Cutoff(attendance.MaxClaimAge, received)
 		if err != nil || at < cutoff {
@@ -44,7 +44,7 @@ func (svc *Service) withClaim(
 		if err != nil {
 			return err
 		}
-		register.LettersOnly = true // Skip the places of check-ins, because a session depends only on times.
+		register.CodesOnly = true // Skip the places of check-ins, because a session depends only on times.
 		_, facts, err = register.Read(user)
 		return err
 	})
@@ -57,7 +57,7 @@ func (svc *Service) withClaim(
 		return b, nil // The state machine rejects an expired claim.
 	}
 	b.Session = facts.SessionSpan(b.Kind, at)
-	b.OnlineAt = svc.Activity.OnlineAt(ctx, c.Session(), at, received)
+	b.OnlineAt = svc.Activity.OnlineAt(ctx, c.SignIn(), at, received)
 	return b, nil
 }
 

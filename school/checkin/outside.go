@@ -33,7 +33,7 @@ func NeedsProof(tx *store.ReadTx, c *access.Caller) (bool, error) {
 	if c.ThroughTunnel() {
 		return !way.AdmitsRemoteCheckIns(), nil
 	}
-	return way.IsDirect && c.HasSession(), nil
+	return way.IsDirect && c.HasSignIn(), nil
 }
 
 // checkPlace returns a problem if a new check-in lacks the proof that the school requires. It needs no quorum.
@@ -46,7 +46,7 @@ func (svc *Service) checkPlace(ctx context.Context, c *access.Caller, key string
 	isUnproven := evidence.IsRemote()
 	if !c.ThroughTunnel() {
 		refusal = errUnprovenPublic
-		isUnproven = c.HasSession() && evidence.IsBare(b.UserID) && svc.private.Load() != c.Principals()
+		isUnproven = c.HasSignIn() && evidence.IsBare(b.UserID) && svc.private.Load() != c.Principals()
 	}
 	if !isUnproven {
 		return nil

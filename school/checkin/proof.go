@@ -81,7 +81,7 @@ func keyOfScreen(s *access.Scope, id uint64) ([]byte, error) {
 // ScreenKey returns the key from which a gate screen computes its codes. It is derived from the secret that signs
 // sessions, so SignOutAll replaces it, too.
 func ScreenKey(tx *store.ReadTx, screen attendance.Token) ([]byte, error) {
-	secret, err := access.SessionSecret(tx)
+	secret, err := access.SignInSecret(tx)
 	if err != nil {
 		return nil, err
 	}

@@ -13,7 +13,7 @@ import (
 type Calendar func(attendance.Day) bool
 
 // CalendarOf returns the calendar of a person. f contains the person's groups, schedules and holidays.
-func CalendarOf(f *attendance.JudgeInput) Calendar {
+func CalendarOf(f *attendance.EvalInput) Calendar {
 	return func(day attendance.Day) bool { return len(f.Sessions(day)) > 0 }
 }
 

@@ -13,8 +13,8 @@ import (
 
 // Attendance codes, such as present or late, are computed from check-ins, hours and leave. So editing last week's hours
 // can make pupils late after the fact, even in a closed month, whose report is final. This file finds such effects
-// before the edit is saved: it computes each person's days (attendance.Judge) with and without the edit. An
-// attendance.JudgeInput contains one person's data for that, and an attendance.Mark is the result for one session, that
+// before the edit is saved: it computes each person's days (attendance.Evaluate) with and without the edit. An
+// attendance.EvalInput contains one person's data for that, and an attendance.Mark is the result for one session, that
 // is, one period of school hours.
 
 // SchoolDays counts the past days on which an [Edit] changes a person's attendance code or minutes.
@@ -31,7 +31,7 @@ type Edit struct {
 	Users []uint64            // includes all people who may be affected, ascending; nil for everyone
 
 	// Apply returns a person's input as it will be after the change. It must not modify the slices and maps of f.
-	Apply func(user uint64, f attendance.JudgeInput) attendance.JudgeInput
+	Apply func(user uint64, f attendance.EvalInput) attendance.EvalInput
 }
 
 // usersPerFetch bounds the check-ins that a comparison keeps in memory.
@@ -56,7 +56,7 @@ func (e Edit) Impact(ctx context.Context, tx *store.ReadTx, now attendance.Milli
 	if err != nil {
 		return Impact{}, err
 	}
-	register.LettersOnly = true // Skip the places of check-ins, which affect neither codes nor minutes.
+	register.CodesOnly = true // Skip the places of check-ins, which affect neither codes nor minutes.
 
 	for some := range slices.Chunk(users, usersPerFetch) {
 		if err := ctx.Err(); err != nil {
@@ -134,13 +134,13 @@ type comparison struct {
 
 // add compares one person's days before and after the edit. A day counts as past only when its session is over: at
 // 01:00, the night session that began yesterday is not past yet.
-func (c *comparison) add(u attendance.User, before, after attendance.JudgeInput, days attendance.DayRange) {
+func (c *comparison) add(u attendance.User, before, after attendance.EvalInput, days attendance.DayRange) {
 	sameCode := func(a, b attendance.Mark) bool { return a.Code == b.Code }
 	sameMinutes := func(a, b attendance.Mark) bool { return a.Late == b.Late && a.LeftEarly == b.LeftEarly }
 	// present is the first day that is not past yet.
 	isAffected, present := false, min(c.today, before.Running(c.now).Day)
 	for day := days.Since; day < days.Until; day++ {
-		old, changed := attendance.Judge(before, day, c.now).Marks, attendance.Judge(after, day, c.now).Marks
+		old, changed := attendance.Evaluate(before, day, c.now).Marks, attendance.Evaluate(after, day, c.now).Marks
 		var reports map[report]bool
 		switch {
 		case !slices.EqualFunc(old, changed, sameCode):
@@ -165,7 +165,7 @@ func (c *comparison) add(u attendance.User, before, after attendance.JudgeInput,
 }
 
 // worksOtherHours reports whether the timesheet of a member of the staff changes on a day, as after a longer break.
-func (c *comparison) worksOtherHours(u attendance.User, before, after attendance.JudgeInput, day attendance.Day) bool {
+func (c *comparison) worksOtherHours(u attendance.User, before, after attendance.EvalInput, day attendance.Day) bool {
 	if u.Role == attendance.Student || !before.IsMember(day) {
 		return false
 	}

@@ -31,7 +31,7 @@ func impactOf(t *testing.T, added attendance.Content) (impact classlist.Impact) 
 	s.Must(err)
 
 	edit := classlist.Edit{Days: attendance.Always()}
-	edit.Apply = func(_ uint64, f attendance.JudgeInput) attendance.JudgeInput {
+	edit.Apply = func(_ uint64, f attendance.EvalInput) attendance.EvalInput {
 		f.Entered = append(slices.Clone(f.Entered), attendance.Fact{Content: added})
 		return f
 	}

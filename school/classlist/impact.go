@@ -206,7 +206,7 @@ func (d *Draft) compareDays(p *Person, changed map[report]bool) (PastDays, error
 
 // add counts a day on which the person's groups differ between before and after, if it is a school day. It returns the
 // groups whose reports change.
-func (p *PastDays) add(before, after *attendance.JudgeInput, day attendance.Day) []uint64 {
+func (p *PastDays) add(before, after *attendance.EvalInput, day attendance.Day) []uint64 {
 	from, oldHours := groupsAtSchool(before, day)
 	to, newHours := groupsAtSchool(after, day)
 	left, joined := attendance.Minus(from, to), attendance.Minus(to, from)
@@ -232,7 +232,7 @@ func (p *PastDays) add(before, after *attendance.JudgeInput, day attendance.Day)
 }
 
 // groupsAtSchool returns the groups and the hours of a person on a day. Both are empty on a day off.
-func groupsAtSchool(f *attendance.JudgeInput, day attendance.Day) ([]uint64, []attendance.Hours) {
+func groupsAtSchool(f *attendance.EvalInput, day attendance.Day) ([]uint64, []attendance.Hours) {
 	hours := f.Sessions(day)
 	if len(hours) == 0 {
 		return nil, nil
@@ -241,7 +241,7 @@ func groupsAtSchool(f *attendance.JudgeInput, day attendance.Day) ([]uint64, []a
 }
 
 // schedules returns the inputs that determine a person's hours on some days, with the old and with the new groups.
-func (d *Draft) schedules(p *Person, days attendance.DayRange) (before, after attendance.JudgeInput, err error) {
+func (d *Draft) schedules(p *Person, days attendance.DayRange) (before, after attendance.EvalInput, err error) {
 	if before, err = d.tx.ScheduleOf(p.user, days); err != nil {
 		return before, after, err
 	}

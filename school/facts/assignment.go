@@ -11,12 +11,12 @@ import (
 // assignments apply a schedule to a person, a group or the whole school (the site) for a range of days. For example,
 // grade 1 gets the schedule with shorter days from July on. This file reads an assignment from a request.
 var assignments = Kind{
-	Of:         attendance.AssignmentFact,
-	Collection: "assignments",
-	Rights:     adminsOnly,
-	filters:    []string{"date", "from", "to", "user_id"},
-	read:       readAssignment,
-	complete:   completeAssignment,
+	Of:          attendance.AssignmentFact,
+	Collection:  "assignments",
+	Permissions: adminsOnly,
+	filters:     []string{"date", "from", "to", "user_id"},
+	read:        readAssignment,
+	complete:    completeAssignment,
 }
 
 var targets = []attendance.Target{attendance.ToSite, attendance.ToGroup, attendance.ToPerson}

@@ -192,7 +192,7 @@ func (change CalendarChange) checkRepeat(s *access.Scope, day attendance.Special
 
 // coversOnlyDaysOff reports whether KeepDaysOff leaves special hours without effect, because all their days are free
 // for all the people whom they concern. An example is an entry for one Saturday. special replaces the entry old.
-func coversOnlyDaysOff(people []attendance.JudgeInput, old attendance.Fact, special attendance.SpecialDay) bool {
+func coversOnlyDaysOff(people []attendance.EvalInput, old attendance.Fact, special attendance.SpecialDay) bool {
 	applies := func(special attendance.SpecialDay) bool {
 		for _, f := range people {
 			f.Entered = withSpecialDay(f.Entered, old, special)

@@ -29,7 +29,7 @@ var (
 // and any of them may be nil.
 func closedMonths(s *access.Scope, all ...attendance.Content) (user uint64, months []recap.Selection, err error) {
 	for _, c := range all {
-		if !attendance.SetsLetters(c) { // Only corrections and approved leave set attendance codes.
+		if !attendance.SetsCodes(c) { // Only corrections and approved leave set attendance codes.
 			continue
 		}
 		user = c.Subject()
@@ -100,7 +100,7 @@ func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 	switch {
 	case err != nil || len(months) == 0:
 		return err
-	case s.Viewer.Role != attendance.Admin && old == nil && needsWiderRights(s, changed):
+	case s.Viewer.Role != attendance.Admin && old == nil && needsWiderPermissions(s, changed):
 		return errClosedLongAgo
 	case s.Viewer.Role != attendance.Admin:
 		return errClosed
@@ -114,10 +114,10 @@ func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 	return nil
 }
 
-// needsWiderRights reports whether a new fact begins before [access.Scope.RecentDays], so that a teacher needs extended
-// permissions to enter it. In a closed month, such a fact is refused as forbidden rather than as month_closed, because
-// API clients rely on that error code.
-func needsWiderRights(s *access.Scope, c attendance.Content) bool {
+// needsWiderPermissions reports whether a new fact begins before [access.Scope.RecentDays], so that a teacher needs
+// extended permissions to enter it. In a closed month, such a fact is refused as forbidden rather than as month_closed,
+// because API clients rely on that error code.
+func needsWiderPermissions(s *access.Scope, c attendance.Content) bool {
 	return c.Days().Since < s.RecentDays().Since
 }
 
@@ -142,7 +142,7 @@ func differIn(s *access.Scope, months []recap.Selection, before, after attendanc
 type noteParts [attendance.MaxSessions]attendance.Note
 
 // partsOn returns the parts of a note that apply on a day. f contains the person's schedule.
-func partsOn(f *attendance.JudgeInput, n attendance.Note, day attendance.Day) (parts noteParts) {
+func partsOn(f *attendance.EvalInput, n attendance.Note, day attendance.Day) (parts noteParts) {
 	n.Text = ""
 	for i := range parts {
 		if part, ok := f.NoteOn(n, day, uint8(i+1)); ok {
@@ -154,13 +154,13 @@ func partsOn(f *attendance.JudgeInput, n attendance.Note, day attendance.Day) (p
 
 // scheduleOf returns the facts that determine a user's sessions. For an unknown user it returns no facts and no error,
 // because the state machine will refuse the command.
-func scheduleOf(s *access.Scope, user uint64, days attendance.DayRange) (attendance.JudgeInput, error) {
+func scheduleOf(s *access.Scope, user uint64, days attendance.DayRange) (attendance.EvalInput, error) {
 	u, err := s.User(user)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
-		return attendance.JudgeInput{}, nil
+		return attendance.EvalInput{}, nil
 	case err != nil:
-		return attendance.JudgeInput{}, err
+		return attendance.EvalInput{}, err
 	}
 	return s.ScheduleOf(u, days)
 }

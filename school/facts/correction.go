@@ -23,7 +23,7 @@ import (
 var corrections = Kind{
 	Of:         attendance.CorrectionFact,
 	Collection: "corrections",
-	Rights: Rights{
+	Permissions: Permissions{
 		List:   access.SignedIn.About(access.People),
 		Get:    access.SignedIn.About(access.Person),
 		Create: access.Staff.About(access.Person),
@@ -155,7 +155,7 @@ func markWith(s *access.Scope, id uint64, c attendance.Correction) (attendance.M
 	}
 	f.Entered = slices.DeleteFunc(f.Entered, func(x attendance.Fact) bool { return x.Kind() == c.Kind() && x.ID == id })
 	f.Entered = append(f.Entered, attendance.Fact{Content: c})
-	if marks := attendance.Judge(f, c.Day, s.Now()).Marks; 0 < c.Session && int(c.Session) <= len(marks) {
+	if marks := attendance.Evaluate(f, c.Day, s.Now()).Marks; 0 < c.Session && int(c.Session) <= len(marks) {
 		return marks[c.Session-1], nil
 	}
 	return attendance.Mark{}, nil
@@ -188,7 +188,7 @@ func checkCorrection(s *access.Scope, c attendance.Content) error {
 // The form contains clock times, which are converted to times within the session: after a night session from 22:00 to
 // 06:00, a departure at 06:10 becomes 30:10. Unlike the API, a form refuses a departure before the arrival.
 func (f Form) Correction(
-	s *access.Scope, person attendance.JudgeInput, discards []attendance.Discard,
+	s *access.Scope, person attendance.EvalInput, discards []attendance.Discard,
 ) (attendance.Correction, error) {
 	content, err := f.content(corrections, nil, s.Viewer.ID)
 	if err != nil {
@@ -214,14 +214,14 @@ func (f Form) Correction(
 }
 
 // checkOrder refuses a time that would put the corrected departure before the arrival, where it has no effect.
-func checkOrder(f attendance.JudgeInput, c attendance.Correction) error {
+func checkOrder(f attendance.EvalInput, c attendance.Correction) error {
 	if c.Session == 0 || (!c.In.Set && !c.Out.Set) {
 		return nil
 	}
 	// Compute the session's attendance with c as the newest correction.
 	c.After = math.MaxUint64
 	f.Entered = append(slices.Clip(f.Entered), attendance.Fact{Content: c})
-	marks := attendance.Judge(f, c.Day, 0).Marks
+	marks := attendance.Evaluate(f, c.Day, 0).Marks
 	if int(c.Session) > len(marks) {
 		return nil
 	}

@@ -17,7 +17,7 @@ import (
 var duties = Kind{
 	Of:         attendance.DutyFact,
 	Collection: "duties",
-	Rights: Rights{
+	Permissions: Permissions{
 		List: access.Principal, Get: access.Principal,
 		Create: access.Principal, Change: access.Principal, Delete: access.Principal,
 	},

@@ -18,7 +18,7 @@ import (
 var earlierTotals = Kind{
 	Of:         attendance.EarlierTotalsFact,
 	Collection: "earlier-totals",
-	Rights: Rights{
+	Permissions: Permissions{
 		List:   access.SignedIn.About(access.People),
 		Get:    access.SignedIn.About(access.Person),
 		Create: access.Staff.About(access.Person),
@@ -95,7 +95,7 @@ type EarlierRow struct {
 
 	stored   attendance.Fact // zero if the pupil has no totals in the semester
 	semester attendance.DayRange
-	calendar *attendance.JudgeInput // the pupil's schedule and holidays
+	calendar *attendance.EvalInput // the pupil's schedule and holidays
 }
 
 func readEarlierRow(s *access.Scope, u attendance.User, semester attendance.DayRange) (EarlierRow, error) {

@@ -17,7 +17,7 @@ import (
 var guardians = Kind{
 	Of:         attendance.GuardianFact,
 	Collection: "guardians",
-	Rights: Rights{
+	Permissions: Permissions{
 		List:   access.Staff.About(access.People),
 		Get:    access.Staff.About(access.Person),
 		Create: access.Staff.About(access.Person),

@@ -87,7 +87,7 @@ func (r replacement) users() (users []uint64) {
 }
 
 // apply returns a person's facts as they will be after the replacement.
-func (r replacement) apply(user uint64, f attendance.JudgeInput) attendance.JudgeInput {
+func (r replacement) apply(user uint64, f attendance.EvalInput) attendance.EvalInput {
 	f.Entered = slices.DeleteFunc(slices.Clone(f.Entered), func(x attendance.Fact) bool {
 		return slices.ContainsFunc(r.removed, func(old attendance.Fact) bool { return old.Seq == x.Seq })
 	})
@@ -117,8 +117,8 @@ func (r replacement) check(ctx context.Context, s *access.Scope, c *access.Calle
 		return err
 	}
 
-	// IsAboutLetters matches notes and corrections.
-	isLeave := slices.ContainsFunc(slices.Concat(r.removed, r.added), attendance.Fact.IsAboutLetters)
+	// IsAboutCodes matches notes and corrections.
+	isLeave := slices.ContainsFunc(slices.Concat(r.removed, r.added), attendance.Fact.IsAboutCodes)
 	if isLeave && len(edit.Users) == 1 && len(impact.Closed) == 0 {
 		return nil
 	}

@@ -32,9 +32,9 @@ var kinds = []Kind{
 
 // Kind describes how callers read and change the facts of one kind. An omitted field grants no access.
 type Kind struct {
-	Of         attendance.FactKind
-	Collection string // the kind's name in API paths, such as "notes"
-	Rights     Rights
+	Of          attendance.FactKind
+	Collection  string // the kind's name in API paths, such as "notes"
+	Permissions Permissions
 
 	// filters lists the query parameters of the list operation, other than limit and cursor. ReadList reads them.
 	filters []string
@@ -53,12 +53,12 @@ type Kind struct {
 	checksAdmins bool
 }
 
-// Rights contains the permissions for each API operation on a kind of fact. An operation that admits no caller has no
-// route.
-type Rights struct{ List, Get, Create, Change, Delete access.Access }
+// Permissions contains the permissions for each API operation on a kind of fact. An operation that admits no caller has
+// no route.
+type Permissions struct{ List, Get, Create, Change, Delete access.Access }
 
 // adminsOnly admits administrators to all operations.
-var adminsOnly = Rights{
+var adminsOnly = Permissions{
 	List: access.Admins, Get: access.Admins, Create: access.Admins, Change: access.Admins, Delete: access.Admins,
 }
 

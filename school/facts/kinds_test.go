@@ -23,11 +23,11 @@ func TestKindHasWhatItsRoutesNeed(t *testing.T) {
 	var none access.Access
 	var collections []string
 	for _, k := range kinds {
-		if k.Rights != (Rights{}) && (k.Collection == "" || slices.Contains(collections, k.Collection)) {
+		if k.Permissions != (Permissions{}) && (k.Collection == "" || slices.Contains(collections, k.Collection)) {
 			t.Errorf("a %s needs a collection of its own, not %q", k.Of, k.Collection)
 		}
 		collections = append(collections, k.Collection)
-		if (k.Rights.Create != none || k.Rights.Change != none) && k.read == nil {
+		if (k.Permissions.Create != none || k.Permissions.Change != none) && k.read == nil {
 			t.Errorf("a %s can be sent and has no reader", k.Of)
 		}
 		for _, filter := range k.filters {

@@ -226,7 +226,7 @@ func completeReports(
 		report.Session, report.InNight = session.Number, session.Day < l.Day
 		// The pupil had come if the form showed that, or if the day's computed attendance does.
 		report.AtSchool = form.Shown[report.UserID] == attendance.ExpectInside ||
-			slices.ContainsFunc(attendance.Judge(f, session.Day, s.Now()).Marks, hasCome)
+			slices.ContainsFunc(attendance.Evaluate(f, session.Day, s.Now()).Marks, hasCome)
 	}
 
 	for _, user := range l.Missing {

@@ -53,8 +53,8 @@ func (f LessonForm) checkMonth(s *access.Scope, l attendance.Lesson) error {
 // rewind returns a user's attendance data (all) as it was when the teacher saved that user's row. Check-ins and leave
 // from later times are left out.
 func (f LessonForm) rewind(
-	s *access.Scope, slot attendance.Slot, user uint64, all attendance.JudgeInput,
-) (attendance.JudgeInput, error) {
+	s *access.Scope, slot attendance.Slot, user uint64, all attendance.EvalInput,
+) (attendance.EvalInput, error) {
 	if f.TakenAt == 0 {
 		return all, nil
 	}

@@ -98,7 +98,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err er
 	// Check the permissions for the filters. people contains a teacher's pupils during l.Days, including former ones.
 	s = s.ToView(l.Days)
 	var people []uint64
-	if l.Kind.Rights.List.Subject == access.People {
+	if l.Kind.Permissions.List.Subject == access.People {
 		s.MarkChecked() // An empty list also counts as checked.
 		if people, err = s.TaughtDuring(l.Days); err != nil {
 			return nil, 0, err

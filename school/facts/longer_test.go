@@ -10,10 +10,10 @@ import (
 func TestAnyMinuteOutsideTheOldSessionsLengthensADay(t *testing.T) {
 	const day = schooltest.Monday
 	hours := func(start, end attendance.Minute) attendance.Hours { return attendance.NewHours(start*60, end*60) }
-	site := func(sessions []attendance.Hours) *attendance.JudgeInput {
+	site := func(sessions []attendance.Hours) *attendance.EvalInput {
 		week := attendance.Schedule{Versions: []attendance.Version{{Since: day, Week: attendance.Week{sessions}}}}
 		assigned := attendance.Assignment{ScheduleID: 1, DayRange: day.Onwards()}
-		return &attendance.JudgeInput{Entered: []attendance.Fact{{ID: 1, Content: week}, {ID: 2, Content: assigned}}}
+		return &attendance.EvalInput{Entered: []attendance.Fact{{ID: 1, Content: week}, {ID: 2, Content: assigned}}}
 	}
 
 	split := []attendance.Hours{hours(7, 11), hours(15, 17)}

@@ -22,7 +22,7 @@ import (
 var notes = Kind{
 	Of:         attendance.NoteFact,
 	Collection: "notes",
-	Rights: Rights{
+	Permissions: Permissions{
 		List:   access.SignedIn.About(access.People),
 		Get:    access.SignedIn.About(access.Person),
 		Create: access.SignedIn.About(access.Person),
@@ -196,7 +196,7 @@ func mayHaveBeenRequested(n attendance.Note) bool { return n.Batch == 0 && !n.Re
 // LateNote returns an approved note for a user's late arrival in a session. Its text is copied from the last approved
 // late note in f that covers the same day and session, if there is one and the caller may read it.
 func LateNote(
-	s *access.Scope, f attendance.JudgeInput, user uint64, day attendance.Day, session uint8,
+	s *access.Scope, f attendance.EvalInput, user uint64, day attendance.Day, session uint8,
 ) attendance.Note {
 	note := attendance.Note{
 		UserID: user, Dates: attendance.Dates{First: day, Last: day}, Session: session,

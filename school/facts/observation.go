@@ -16,7 +16,7 @@ import (
 //
 // The form has one row per pupil. A tick is a row that is marked present or late, and a miss is one that is marked
 // absent. A look (attendance.Look) is the moment for which the teacher takes attendance. An expectation is what was
-// known about the pupil at that moment: inside the school, away, or unknown. An attendance.JudgeInput, usually f,
+// known about the pupil at that moment: inside the school, away, or unknown. An attendance.EvalInput, usually f,
 // contains one person's schedule, check-ins, leave and observations, and a store.Register loads it.
 
 // observations are stored only by roll calls and lessons, so this Kind has no API routes.
@@ -131,7 +131,7 @@ func (x *lessonObserver) add(user uint64, savedAt attendance.Millis) error {
 }
 
 // addMiss adds the observation of an absent pupil. f has the facts up to the time of saving.
-func (x *lessonObserver) addMiss(o attendance.Observation, f attendance.JudgeInput, look attendance.Look) {
+func (x *lessonObserver) addMiss(o attendance.Observation, f attendance.EvalInput, look attendance.Look) {
 	shown, isOnForm := x.form.Shown[o.UserID]
 	if !isOnForm {
 		shown = f.Expect(look)
@@ -150,7 +150,7 @@ func (x *lessonObserver) addMiss(o attendance.Observation, f attendance.JudgeInp
 }
 
 // addTick adds the observation of a pupil who is present or late. f has the facts up to the time of saving.
-func (x *lessonObserver) addTick(o attendance.Observation, f attendance.JudgeInput, look attendance.Look) {
+func (x *lessonObserver) addTick(o attendance.Observation, f attendance.EvalInput, look attendance.Look) {
 	// The form may have been open since the lesson began. Its present mark does not override a later departure.
 	start, _ := f.LookAtLesson(x.lesson.Slot, 0)
 	isInside := func(expect func(attendance.Look) attendance.Expectation) bool {
@@ -184,7 +184,7 @@ func (x *lessonObserver) earlier(user uint64) (none attendance.Observed, _ error
 }
 
 // ObserveCaller adds to x an observation about the caller, because a teacher who takes attendance is probably at work;
-// see [attendance.JudgeInput.AtWork]. of is the group and time of the roll call or lesson, and at is when it was saved.
+// see [attendance.EvalInput.AtWork]. of is the group and time of the roll call or lesson, and at is when it was saved.
 // The time 0 and a future time both mean now. It adds nothing for an API client, or in a closed month.
 func ObserveCaller(s *access.Scope, x *attendance.ObservationChanges, of attendance.Slot, at attendance.Millis) error {
 	if !s.IsInPerson() {
@@ -225,16 +225,16 @@ func MakesCallerPresent(s *access.Scope, session attendance.DatedSession) (bool,
 	}
 
 	o := x.Added[0]
-	before := attendance.Judge(f, o.Day, s.Now()).Marks[o.Session-1]
+	before := attendance.Evaluate(f, o.Day, s.Now()).Marks[o.Session-1]
 	f.Observations = x.Apply(o.UserID, f.Observations)
-	return !hasCome(before) && hasCome(attendance.Judge(f, o.Day, s.Now()).Marks[o.Session-1]), nil
+	return !hasCome(before) && hasCome(attendance.Evaluate(f, o.Day, s.Now()).Marks[o.Session-1]), nil
 }
 
 // ownFacts returns the caller's facts for a day and the two adjacent ones.
-func ownFacts(s *access.Scope, day attendance.Day) (attendance.JudgeInput, error) {
+func ownFacts(s *access.Scope, day attendance.Day) (attendance.EvalInput, error) {
 	register, err := s.Register(day.Only().Widen(1))
 	if err != nil {
-		return attendance.JudgeInput{}, err
+		return attendance.EvalInput{}, err
 	}
 	_, f, err := register.Read(s.Viewer.ID)
 	return f, err

@@ -12,13 +12,13 @@ import (
 // could move today's start from 07:00 to 07:30, and no longer be late. Such a special day is stored with an exception:
 // on the days that have begun, it does not apply to its author.
 
-// keepOwnLetters returns changed, with an exception for the caller if the special day would otherwise alter the
+// keepOwnCodes returns changed, with an exception for the caller if the special day would otherwise alter the
 // caller's attendance codes on a day that has begun. changed is nil for a deletion. It returns a problem if no
 // exception prevents that.
 //
 // A school may have only one administrator, so an administrator can always give everyone a day off, and delete a
 // mistake. The front desk and the principal can also close the school for everyone, and undo that.
-func keepOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
+func keepOwnCodes(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
 	if (old.Content == nil || closesSchool(old.Content)) && (changed == nil || closesSchool(changed)) {
 		return changed, nil // The change only closes the whole school, or undoes that.
 	}
@@ -46,7 +46,7 @@ func keepOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Con
 			day.Except = except
 			changed = day
 		}
-		if changes, err := changesOwnLetters(s, old, changed); err != nil || !changes {
+		if changes, err := changesOwnCodes(s, old, changed); err != nil || !changes {
 			return changed, err
 		}
 	}
@@ -63,9 +63,9 @@ func begunDays(s *access.Scope) attendance.DayRange {
 	return attendance.DayRange{Until: s.Today() + 2}
 }
 
-// changesOwnLetters reports whether replacing a special day could change one of the caller's attendance codes on a day
+// changesOwnCodes reports whether replacing a special day could change one of the caller's attendance codes on a day
 // that has begun. old has no content for a new special day, and changed is nil for a deletion.
-func changesOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Content) (bool, error) {
+func changesOwnCodes(s *access.Scope, old attendance.Fact, changed attendance.Content) (bool, error) {
 	for _, c := range []attendance.Content{old.Content, changed} {
 		if c == nil || c.Days().Within(begunDays(s)).IsEmpty() {
 			continue
@@ -98,11 +98,11 @@ func changesOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.
 
 // mayDiffer reports whether the data a and b give a person different attendance codes on a day, either now or after a
 // check-in that is still to come.
-func mayDiffer(a, b attendance.JudgeInput, day attendance.Day, now attendance.Millis) bool {
+func mayDiffer(a, b attendance.EvalInput, day attendance.Day, now attendance.Millis) bool {
 	// Judge computes one mark, with the attendance code, for each session of the day.
-	marks := attendance.Judge(a, day, now).Marks
+	marks := attendance.Evaluate(a, day, now).Marks
 	same := func(x, y attendance.Mark) bool { return x.Code == y.Code && x.Late == y.Late }
-	if !slices.EqualFunc(marks, attendance.Judge(b, day, now).Marks, same) {
+	if !slices.EqualFunc(marks, attendance.Evaluate(b, day, now).Marks, same) {
 		return true
 	}
 	if len(marks) == 0 {
@@ -121,6 +121,6 @@ func mayDiffer(a, b attendance.JudgeInput, day attendance.Day, now attendance.Mi
 
 // MayDeleteSpecialDay reports whether the caller may delete a special day.
 func MayDeleteSpecialDay(s *access.Scope, f attendance.Fact) bool {
-	_, err := keepOwnLetters(s, f, nil)
+	_, err := keepOwnCodes(s, f, nil)
 	return err == nil && MayChange(s, f.Content, nil)
 }

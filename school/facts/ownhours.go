@@ -94,8 +94,8 @@ func (all Entries) Of(o Owner) Entries {
 
 // facts returns one owner's entries as the input of the attendance computation, for an imaginary person who follows
 // them. That computation knows which of several overlapping entries takes precedence.
-func (all Entries) facts() *attendance.JudgeInput {
-	f := attendance.JudgeInput{Groups: make(map[uint64]attendance.DaySet)}
+func (all Entries) facts() *attendance.EvalInput {
+	f := attendance.EvalInput{Groups: make(map[uint64]attendance.DaySet)}
 	for _, e := range all {
 		f.Groups[e.GroupID] = attendance.DaySet{attendance.Always()}
 		f.Entered = append(f.Entered, e.facts()...)

@@ -9,10 +9,10 @@ import (
 
 // places defines the API for the school's geofences, the areas against which the location of a check-in is compared.
 var places = Kind{
-	Of:         attendance.PlaceFact,
-	Collection: "places",
-	Rights:     adminsOnly,
-	read:       readPlace,
+	Of:          attendance.PlaceFact,
+	Collection:  "places",
+	Permissions: adminsOnly,
+	read:        readPlace,
 }
 
 // readPlace returns old with the fields of a request applied. A place is either a circle, given as latitude, longitude

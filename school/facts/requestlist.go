@@ -167,7 +167,7 @@ func (x *Requests) rebuild(tx *store.ReadTx) (uint64, error) {
 // apply adds the note that an event creates or changes to the index, and the requests that the event may reopen.
 func (x *Requests) apply(_ *store.ReadTx, e attendance.Event) error {
 	f, ok := e.Detail.(attendance.Fact)
-	if !ok || !f.IsAboutLetters() {
+	if !ok || !f.IsAboutCodes() {
 		return nil
 	}
 	if f.Kind() == attendance.NoteFact {

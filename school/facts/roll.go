@@ -86,8 +86,8 @@ func checkRoll(s *access.Scope, roll attendance.PutRoll) error {
 	}
 
 	// A letter is the attendance code that the teacher chose for one member.
-	for _, letter := range roll.Letters {
-		for _, content := range roll.Facts(letter, 0) {
+	for _, code := range roll.Codes {
+		for _, content := range roll.Facts(code, 0) {
 			if err := checkRollFact(s, nil, content); err != nil {
 				return err
 			}

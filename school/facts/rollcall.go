@@ -10,11 +10,11 @@ import (
 // members who were missing. It belongs to one session, which is a block of hours within the school day. Only [PutRoll]
 // stores roll calls.
 var rollCalls = Kind{
-	Of:         attendance.RollCallFact,
-	Collection: "roll-calls",
-	Rights:     Rights{List: access.Staff.About(access.People), Get: access.Staff.About(access.OneGroup)},
-	filters:    []string{"date", "from", "to", "group_id"},
-	check:      checkRollCall,
+	Of:          attendance.RollCallFact,
+	Collection:  "roll-calls",
+	Permissions: Permissions{List: access.Staff.About(access.People), Get: access.Staff.About(access.OneGroup)},
+	filters:     []string{"date", "from", "to", "group_id"},
+	check:       checkRollCall,
 
 	checksAdmins: true,
 }

@@ -16,7 +16,7 @@ import (
 var schedules = Kind{
 	Of:         attendance.ScheduleFact,
 	Collection: "schedules",
-	Rights: Rights{
+	Permissions: Permissions{
 		List:   access.SignedIn,
 		Get:    access.SignedIn,
 		Create: access.Admins,

@@ -13,7 +13,7 @@ import (
 // site). For example, when an administrator enters a special day that ends school at 10:00, the afternoon class may
 // keep its own hours, and the administrator needs to know.
 //
-// An assignment ties a schedule to a group or a person, its target, for a range of days. An attendance.JudgeInput
+// An assignment ties a schedule to a group or a person, its target, for a range of days. An attendance.EvalInput
 // contains the data from which one person's hours are computed.
 
 // ScheduleOwner is a group or a person with a schedule of their own.
@@ -30,7 +30,7 @@ func OwnHours(s *access.Scope, special attendance.SpecialDay) ([]ScheduleOwner, 
 	if len(special.Sessions) == 0 || len(special.Groups) > 0 {
 		return nil, nil // The special day is a day off, or it is only for some groups.
 	}
-	return scheduleOwners(s, special.Days(), func(f *attendance.JudgeInput, day attendance.Day) bool {
+	return scheduleOwners(s, special.Days(), func(f *attendance.EvalInput, day attendance.Day) bool {
 		return f.KeepsOwnHours(special, day)
 	})
 }
@@ -42,7 +42,7 @@ func OtherHours(s *access.Scope, day attendance.Day) ([]ScheduleOwner, error) {
 	if err != nil {
 		return nil, err
 	}
-	return scheduleOwners(s, day.Only(), func(f *attendance.JudgeInput, _ attendance.Day) bool {
+	return scheduleOwners(s, day.Only(), func(f *attendance.EvalInput, _ attendance.Day) bool {
 		return !slices.Equal(f.Timetable(day), site.Timetable(day))
 	})
 }
@@ -50,7 +50,7 @@ func OtherHours(s *access.Scope, day attendance.Day) ([]ScheduleOwner, error) {
 // scheduleOwners returns the groups and people with their own schedule, in the order of their assignments. An owner is
 // included only if selects returns true for a person who follows that schedule on one of the days.
 func scheduleOwners(
-	s *access.Scope, days attendance.DayRange, selects func(*attendance.JudgeInput, attendance.Day) bool,
+	s *access.Scope, days attendance.DayRange, selects func(*attendance.EvalInput, attendance.Day) bool,
 ) (all []ScheduleOwner, err error) {
 	if !s.ToView(days).Everyone() {
 		return nil, errAdminsOnly
@@ -91,8 +91,8 @@ func scheduleOwners(
 // firstSelected finds the first person and day on which the assignment a applies and selects returns true. It returns
 // that person's sessions on that day.
 func firstSelected(
-	people iter.Seq2[attendance.JudgeInput, error], a attendance.Assignment, days attendance.DayRange,
-	selects func(*attendance.JudgeInput, attendance.Day) bool,
+	people iter.Seq2[attendance.EvalInput, error], a attendance.Assignment, days attendance.DayRange,
+	selects func(*attendance.EvalInput, attendance.Day) bool,
 ) (sessions []attendance.Hours, ok bool, err error) {
 	for f, err := range people {
 		if err != nil {
@@ -118,15 +118,15 @@ func firstSelected(
 // factsOfTarget yields the schedule data of the assignment's person, or of each member that its group has during days.
 func factsOfTarget(
 	tx *store.ReadTx, r *store.Register, a attendance.Assignment, days attendance.DayRange,
-) iter.Seq2[attendance.JudgeInput, error] {
-	return func(yield func(attendance.JudgeInput, error) bool) {
+) iter.Seq2[attendance.EvalInput, error] {
+	return func(yield func(attendance.EvalInput, error) bool) {
 		if a.UserID != 0 {
 			yield(r.Schedule(a.UserID))
 			return
 		}
 		people, err := tx.PeopleDuring(a.GroupID, days)
 		if err != nil {
-			yield(attendance.JudgeInput{}, err)
+			yield(attendance.EvalInput{}, err)
 			return
 		}
 		for _, id := range people[store.Member] {

@@ -17,7 +17,7 @@ import (
 var specialDays = Kind{
 	Of:         attendance.SpecialDayFact,
 	Collection: "special-days",
-	Rights: Rights{
+	Permissions: Permissions{
 		List:   access.SignedIn,
 		Get:    access.SignedIn,
 		Create: access.TodaysHours,
@@ -106,7 +106,7 @@ func completeSpecialDay(s *access.Scope, old attendance.Fact, c attendance.Conte
 		}
 		c = day
 	}
-	return keepOwnLetters(s, old, c)
+	return keepOwnCodes(s, old, c)
 }
 
 // checkSpecialDay lets the front desk and the principal set today's hours, and close the whole school for today. They

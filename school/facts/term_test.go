@@ -13,7 +13,7 @@ func TestNextDayOffTakesASchoolDayFromEveryone(t *testing.T) {
 		dates := attendance.Dates{First: monday + first, Last: monday + last}
 		return attendance.Fact{Content: attendance.SpecialDay{Dates: dates, Groups: groups}}
 	}
-	site := attendance.JudgeInput{Entered: []attendance.Fact{
+	site := attendance.EvalInput{Entered: []attendance.Fact{
 		{ID: 1, Content: NewSiteSchedule(attendance.Version{Since: monday, Week: UsualWeek()})},
 		{Content: SiteAssignment(1)},
 		off(1, 1, 7), // of one class

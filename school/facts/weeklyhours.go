@@ -8,7 +8,7 @@ import (
 )
 
 // This file summarizes schedules for display, such as "07:00 to 14:15, and from 1 March 07:30 to 12:00". Its input, an
-// attendance.JudgeInput, contains the schedules and special days (days off, or days with other hours) of one person or
+// attendance.EvalInput, contains the schedules and special days (days off, or days with other hours) of one person or
 // of the whole school, the site. A session is a block of school hours within a day.
 
 // WeeklyHours contains the hours of each weekday that apply from the day Since until the hours change again.
@@ -20,7 +20,7 @@ type WeeklyHours struct {
 
 // WeeklyHoursFrom returns the weekly hours that apply on a day, followed by each later change. Hours that were saved
 // again unchanged do not count as a change.
-func WeeklyHoursFrom(f *attendance.JudgeInput, from attendance.Day) []WeeklyHours {
+func WeeklyHoursFrom(f *attendance.EvalInput, from attendance.Day) []WeeklyHours {
 	all := []WeeklyHours{{}} // Before the first change, no schedule applies.
 	for _, day := range changeDays(f) {
 		before := all[len(all)-1]
@@ -43,7 +43,7 @@ func WeeklyHoursFrom(f *attendance.JudgeInput, from attendance.Day) []WeeklyHour
 }
 
 // changeDays returns the days on which another week may begin to apply, ascending.
-func changeDays(f *attendance.JudgeInput) (days []attendance.Day) {
+func changeDays(f *attendance.EvalInput) (days []attendance.Day) {
 	for _, fact := range f.Entered {
 		switch c := fact.Content.(type) {
 		case attendance.Assignment:
@@ -78,7 +78,7 @@ func (h WeeklyHours) UsualDay() (usual []attendance.Hours) {
 
 // IsForSome reports whether, on a day, a special day that is limited to some groups applies to one of them and differs
 // from the site's own special day. If the site has an ordinary day, any special day of a group counts.
-func IsForSome(site *attendance.JudgeInput, day attendance.Day) bool {
+func IsForSome(site *attendance.EvalInput, day attendance.Day) bool {
 	usual, isSpecial := site.Planned(day)
 	for _, fact := range site.Entered {
 		special, ok := fact.Content.(attendance.SpecialDay)
@@ -97,7 +97,7 @@ func IsForSome(site *attendance.JudgeInput, day attendance.Day) bool {
 
 // MemberOf returns the site's data as it applies to an imaginary person who is in one group only, and has no individual
 // hours.
-func MemberOf(site *attendance.JudgeInput, group uint64) *attendance.JudgeInput {
+func MemberOf(site *attendance.EvalInput, group uint64) *attendance.EvalInput {
 	member := *site
 	member.Groups = map[uint64]attendance.DaySet{group: {attendance.Always()}}
 	return &member
@@ -105,7 +105,7 @@ func MemberOf(site *attendance.JudgeInput, group uint64) *attendance.JudgeInput 
 
 // NextDayOff returns the first day, in the year that begins at from, on which a special day cancels school for the
 // whole site. It skips weekdays that are free anyway.
-func NextDayOff(site *attendance.JudgeInput, from attendance.Day) (day attendance.Day, ok bool) {
+func NextDayOff(site *attendance.EvalInput, from attendance.Day) (day attendance.Day, ok bool) {
 	for day := from; day < from+attendance.MaxDates; day++ {
 		if sessions, isSpecial := site.Planned(day); !isSpecial || len(sessions) > 0 {
 			continue

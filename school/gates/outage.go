@@ -49,7 +49,7 @@ func readSessions(tx *store.ReadTx, days attendance.DayRange) (all []session, _ 
 	return all, nil
 }
 
-func previousOnTime(f *attendance.JudgeInput, s attendance.DatedSession) attendance.Span {
+func previousOnTime(f *attendance.EvalInput, s attendance.DatedSession) attendance.Span {
 	for day := s.Day - 1; day >= s.Day-MaxHoliday; day-- {
 		if hours := f.Timetable(day); len(hours) >= int(s.Number) {
 			return attendance.DatedSession{Day: day, Hours: hours[s.Number-1]}.OnTime(f.Zone)

@@ -200,12 +200,12 @@ func (s *school) codes() string { return s.codesOn(s.Today()) }
 
 func (s *school) codesOn(day attendance.Day) (text string) {
 	_, err := s.Read(s.T.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
-		all, err := tx.Turnouts(day.Only(), s.Now()).Letters([]uint64{s.pupils[0][7], s.pupils[1][7]})
+		all, err := tx.Turnouts(day.Only(), s.Now()).Codes([]uint64{s.pupils[0][7], s.pupils[1][7]})
 		if err != nil {
 			return err
 		}
 		for _, j := range all {
-			text += map[attendance.Code]string{attendance.Absent: "A", attendance.Unknown: "?"}[j.Letters[0][0]]
+			text += map[attendance.Code]string{attendance.Absent: "A", attendance.Unknown: "?"}[j.Codes[0][0]]
 		}
 		return nil
 	})
@@ -319,7 +319,7 @@ func TestIdleGateProvesNoAbsence(t *testing.T) {
 	}
 }
 
-func TestKioskWithoutAnUptimeIsJudgedByItsCheckIns(t *testing.T) {
+func TestKioskWithoutAnUptimeIsEvaluatedByItsCheckIns(t *testing.T) {
 	t.Parallel()
 	const offline = "06:00 mute main; 06:45 most main; 06:50 offline main; "
 	for script, want := range map[string]string{

@@ -4,7 +4,7 @@
 // no attendance code until it is decided, so a pupil may wrongly appear absent. Code that shows attendance codes
 // therefore obtains the [Doubts] before it reads, and reports the reasons that apply to the days shown. The reasons
 // from [Monitor] apply to all days. A pending time correction, which would move the records that a wrong clock has
-// dated, applies only to the days in the [ShiftIndex].
+// dated, applies only to the days in the [TimeCorrectionIndex].
 //
 // # Invariants
 //

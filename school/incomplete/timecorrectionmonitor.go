@@ -12,36 +12,37 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Replica is the part of the cluster that a ShiftMonitor uses. *cluster.Node implements it.
+// Replica is the part of the cluster that a TimeCorrectionMonitor uses. *cluster.Node implements it.
 type Replica interface {
-	Shifts() []attendance.Shift
+	TimeCorrections() []attendance.TimeCorrection
 	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)
 }
 
-// ShiftMonitor tracks the days whose attendance is unreliable because the cluster's clock was wrong. A shift is a
-// pending time correction, such as "move these check-ins back by seven hours"; it is unrelated to a work shift. Finding
-// its days needs a scan of the events. ShiftMonitor does that in the background with a [ShiftIndex], so that no request
-// waits for it.
+// TimeCorrectionMonitor tracks the days whose attendance is unreliable because the cluster's clock was wrong. A shift
+// is a pending time correction, such as "move these check-ins back by seven hours"; it is unrelated to a work shift.
+// Finding its days needs a scan of the events. TimeCorrectionMonitor does that in the background with a
+// [TimeCorrectionIndex], so that no request waits for it.
 //
 // All exported fields are required.
-type ShiftMonitor struct {
+type TimeCorrectionMonitor struct {
 	Node  Replica
 	Clock clock.Clock
 	Log   *slog.Logger
 
-	index  ShiftIndex // only Run uses it
-	result atomic.Pointer[shiftResult]
+	index  TimeCorrectionIndex // only Run uses it
+	result atomic.Pointer[timeCorrectionResult]
 }
 
-// shiftResult is the outcome of an update: the corrections that were indexed, their days, and the school's time zone.
-type shiftResult struct {
-	shifts []attendance.Shift
-	days   attendance.DaySet
-	zone   attendance.Zone
+// timeCorrectionResult is the outcome of an update: the corrections that were indexed, their days, and the school's
+// time zone.
+type timeCorrectionResult struct {
+	corrections []attendance.TimeCorrection
+	days        attendance.DaySet
+	zone        attendance.Zone
 }
 
 // Run updates the index until ctx ends.
-func (m *ShiftMonitor) Run(ctx context.Context) {
+func (m *TimeCorrectionMonitor) Run(ctx context.Context) {
 	for {
 		m.Update(ctx)
 		if clock.AwaitTick(ctx, m.Clock, interval, nil) != nil {
@@ -51,12 +52,12 @@ func (m *ShiftMonitor) Run(ctx context.Context) {
 }
 
 // Update updates the index once. It must not be called while Run is running.
-func (m *ShiftMonitor) Update(ctx context.Context) {
+func (m *TimeCorrectionMonitor) Update(ctx context.Context) {
 	_, err := m.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		if err := m.index.Follow(tx); err != nil {
 			return err
 		}
-		m.result.Store(&shiftResult{m.index.shifts, m.index.days, tx.Params().Zone})
+		m.result.Store(&timeCorrectionResult{m.index.corrections, m.index.days, tx.Params().Zone})
 		return nil
 	})
 	if err != nil {
@@ -67,13 +68,13 @@ func (m *ShiftMonitor) Update(ctx context.Context) {
 
 // Shifted returns the days that pending time corrections affect. Until a new correction is indexed, it affects all
 // days. Shifted may be called concurrently.
-func (m *ShiftMonitor) Shifted() Shifted {
-	shifts := m.Node.Shifts()
-	if len(shifts) == 0 {
+func (m *TimeCorrectionMonitor) Shifted() Shifted {
+	corrections := m.Node.TimeCorrections()
+	if len(corrections) == 0 {
 		return Shifted{}
 	}
 	result := m.result.Load()
-	if result == nil || !slices.Equal(result.shifts, shifts) {
+	if result == nil || !slices.Equal(result.corrections, corrections) {
 		return Shifted{Days: attendance.DaySet{attendance.Always()}, HasToday: true}
 	}
 	today, _ := result.zone.Day(attendance.MillisOf(m.Clock.Now()))

@@ -8,32 +8,32 @@ import (
 )
 
 // If the cluster's clock was wrong, check-ins have wrong times until a person accepts a time correction (an
-// attendance.Shift). For example, a clock that is one day behind stores Tuesday's check-ins under Monday, so the
-// attendance of both days is unreliable. This file finds such days.
+// attendance.TimeCorrection). For example, a clock that is one day behind stores Tuesday's check-ins under Monday, so
+// the attendance of both days is unreliable. This file finds such days.
 
-// ShiftIndex lists the days from or to which the pending time corrections would move records. If the amount of a
-// correction is unknown, it lists the days to which the records may belong; see possibleDays.
+// TimeCorrectionIndex lists the days from or to which the pending time corrections would move records. If the amount of
+// a correction is unknown, it lists the days to which the records may belong; see possibleDays.
 //
 // The zero value is ready for use. It is not safe for concurrent use.
-type ShiftIndex struct {
-	events store.EventFollower
-	shifts []attendance.Shift
-	runs   attendance.ClockRuns // the intervals in which the clock ran without a jump or a restart
-	days   attendance.DaySet
-	byUser map[uint64]attendance.DaySet
+type TimeCorrectionIndex struct {
+	events      store.EventFollower
+	corrections []attendance.TimeCorrection
+	runs        attendance.ClockRuns // the intervals in which the clock ran without a jump or a restart
+	days        attendance.DaySet
+	byUser      map[uint64]attendance.DaySet
 }
 
 // Days returns the affected days of all users.
-func (x *ShiftIndex) Days() attendance.DaySet { return x.days }
+func (x *TimeCorrectionIndex) Days() attendance.DaySet { return x.days }
 
 // Moves reports whether a record of any of the users would move from, to or within a day.
-func (x *ShiftIndex) Moves(day attendance.Day, users ...uint64) bool {
+func (x *TimeCorrectionIndex) Moves(day attendance.Day, users ...uint64) bool {
 	return slices.ContainsFunc(users, func(user uint64) bool { return x.byUser[user].Overlaps(day.Only()) })
 }
 
 // Follow updates the index to the state of tx. After an error, the index is unusable until the next call succeeds.
-func (x *ShiftIndex) Follow(tx *store.ReadTx) error {
-	shifts, err := tx.Shifts()
+func (x *TimeCorrectionIndex) Follow(tx *store.ReadTx) error {
+	corrections, err := tx.TimeCorrections()
 	if err != nil {
 		return err
 	}
@@ -41,10 +41,10 @@ func (x *ShiftIndex) Follow(tx *store.ReadTx) error {
 	if err != nil {
 		return err
 	}
-	if !slices.Equal(shifts, x.shifts) || !slices.Equal(runs, x.runs) {
-		*x = ShiftIndex{shifts: shifts, runs: runs}
+	if !slices.Equal(corrections, x.corrections) || !slices.Equal(runs, x.runs) {
+		*x = TimeCorrectionIndex{corrections: corrections, runs: runs}
 	}
-	if len(shifts) == 0 {
+	if len(corrections) == 0 {
 		return nil
 	}
 	return x.events.Follow(tx, store.Indexer{Rebuild: x.rebuild, Apply: rebuildIfNeeded})
@@ -71,8 +71,8 @@ func rebuildIfNeeded(tx *store.ReadTx, e attendance.Event) error {
 	return nil
 }
 
-func (x *ShiftIndex) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
-	scan, err := scanShifts(tx, x.shifts...)
+func (x *TimeCorrectionIndex) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
+	scan, err := scanTimeCorrections(tx, x.corrections...)
 	if err != nil {
 		return 0, err
 	}
@@ -81,16 +81,16 @@ func (x *ShiftIndex) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
 }
 
 // DaysOf returns the days that one time correction would affect.
-func DaysOf(tx *store.ReadTx, shift attendance.Shift) (attendance.DaySet, error) {
-	scan, err := scanShifts(tx, shift)
+func DaysOf(tx *store.ReadTx, correction attendance.TimeCorrection) (attendance.DaySet, error) {
+	scan, err := scanTimeCorrections(tx, correction)
 	if err != nil {
 		return nil, err
 	}
 	return scan.days, nil
 }
 
-// shiftScan collects the days that time corrections affect.
-type shiftScan struct {
+// timeCorrectionScan collects the days that time corrections affect.
+type timeCorrectionScan struct {
 	tx        *store.ReadTx
 	registers map[attendance.Day]*store.Register // caches the readers of people's schedules, by day
 	days      attendance.DaySet
@@ -98,21 +98,21 @@ type shiftScan struct {
 	possible  attendance.DayRange // the possibleDays of the current correction
 }
 
-func scanShifts(tx *store.ReadTx, shifts ...attendance.Shift) (*shiftScan, error) {
+func scanTimeCorrections(tx *store.ReadTx, corrections ...attendance.TimeCorrection) (*timeCorrectionScan, error) {
 	runs, err := tx.ClockRuns()
 	if err != nil {
 		return nil, err
 	}
-	scan := &shiftScan{
+	scan := &timeCorrectionScan{
 		tx: tx, registers: make(map[attendance.Day]*store.Register), byUser: make(map[uint64]attendance.DaySet),
 	}
-	for _, shift := range shifts {
-		scan.possible = possibleDays(shift, runs, tx.Params().Zone)
-		for e, err := range tx.Shifted(shift) {
+	for _, correction := range corrections {
+		scan.possible = possibleDays(correction, runs, tx.Params().Zone)
+		for e, err := range tx.Shifted(correction) {
 			if err != nil {
 				return nil, err
 			}
-			if err := scan.addEvent(e, shift.By); err != nil {
+			if err := scan.addEvent(e, correction.By); err != nil {
 				return nil, err
 			}
 		}
@@ -129,10 +129,12 @@ const maxDaysBeforeStep = 7
 //
 // On Tuesday a PC starts with Monday 15:20, stores some check-ins and restarts. Its clock is then set to Tuesday 06:50.
 // Those check-ins may belong to Monday or Tuesday, but not to Wednesday.
-func possibleDays(shift attendance.Shift, runs attendance.ClockRuns, zone attendance.Zone) attendance.DayRange {
+func possibleDays(
+	correction attendance.TimeCorrection, runs attendance.ClockRuns, zone attendance.Zone,
+) attendance.DayRange {
 	// next is the run of the clock that begins right after the correction's last event.
-	next := slices.IndexFunc(runs, func(r attendance.ClockRun) bool { return r.First == shift.Last+1 })
-	if shift.By != 0 || next < 0 {
+	next := slices.IndexFunc(runs, func(r attendance.ClockRun) bool { return r.First == correction.Last+1 })
+	if correction.By != 0 || next < 0 {
 		return attendance.DayRange{}
 	}
 	// A restart that did not set the clock back reveals nothing about the true time. All other runs count as steps.
@@ -148,12 +150,12 @@ func possibleDays(shift attendance.Shift, runs attendance.ClockRuns, zone attend
 	}
 	// If the clock was set back, the records' times are too late by that much.
 	setBack := max(steps[0].After-steppedAt, 0)
-	first, _ := zone.Day(shift.From - setBack)
+	first, _ := zone.Day(correction.From - setBack)
 	last, _ := zone.Day(steppedAt)
 	return attendance.DayRange{Since: max(first, last-maxDaysBeforeStep), Until: last + 1}
 }
 
-func (s *shiftScan) add(days attendance.DayRange, users ...uint64) {
+func (s *timeCorrectionScan) add(days attendance.DayRange, users ...uint64) {
 	s.days = s.days.With(days)
 	for _, user := range users {
 		s.byUser[user] = s.byUser[user].With(days)
@@ -161,7 +163,7 @@ func (s *shiftScan) add(days attendance.DayRange, users ...uint64) {
 }
 
 // addEvent adds the days that moving an event by the given time affects.
-func (s *shiftScan) addEvent(e attendance.Event, by attendance.Millis) error {
+func (s *timeCorrectionScan) addEvent(e attendance.Event, by attendance.Millis) error {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
 		return s.addCheckIn(d, by)
@@ -172,7 +174,7 @@ func (s *shiftScan) addEvent(e attendance.Event, by attendance.Millis) error {
 }
 
 // addCheckIn adds the days of a check-in before and after the correction.
-func (s *shiftScan) addCheckIn(tap attendance.Tap, by attendance.Millis) error {
+func (s *timeCorrectionScan) addCheckIn(tap attendance.Tap, by attendance.Millis) error {
 	times := []attendance.Millis{tap.At, tap.At + by}
 	// A check-in with a device's own time may be under review because of the wrong clock. After the correction, it gets
 	// either its corrected time of receipt (Claim) or the device's time.
@@ -188,7 +190,7 @@ func (s *shiftScan) addCheckIn(tap attendance.Tap, by attendance.Millis) error {
 }
 
 // addFact adds the days of an entered record, such as a roll call, and the days of its corrected time.
-func (s *shiftScan) addFact(e attendance.Event, f attendance.Fact, by attendance.Millis) error {
+func (s *timeCorrectionScan) addFact(e attendance.Event, f attendance.Fact, by attendance.Millis) error {
 	users, err := s.tx.UsersOf(e.Effect(s.tx.Params().Zone))
 	if err != nil {
 		return err
@@ -204,7 +206,7 @@ func (s *shiftScan) addFact(e attendance.Event, f attendance.Fact, by attendance
 
 // addListChange adds a change of a class list or a deactivation. It applies from its day on, so moving it affects all
 // days in between, and moving it within a day affects none.
-func (s *shiftScan) addListChange(e attendance.Event, by attendance.Millis) error {
+func (s *timeCorrectionScan) addListChange(e attendance.Event, by attendance.Millis) error {
 	zone := s.tx.Params().Zone
 	from, _ := zone.Day(e.At)
 	to, _ := zone.Day(e.At + by)
@@ -228,7 +230,7 @@ func (s *shiftScan) addListChange(e attendance.Event, by attendance.Millis) erro
 // addTime adds the days for which a user's record counts at a time: the calendar day, and an adjacent day whose session
 // is open then. A check-out before the day's first session opens can also end the stay of the previous day. A session
 // is a block of school hours, and is open while it accepts check-ins.
-func (s *shiftScan) addTime(user uint64, at attendance.Millis, isCheckOut bool) error {
+func (s *timeCorrectionScan) addTime(user uint64, at attendance.Millis, isCheckOut bool) error {
 	zone := s.tx.Params().Zone
 	day, _ := zone.Day(at)
 	schedule, err := s.schedule(user, day)
@@ -256,11 +258,11 @@ func (s *shiftScan) addTime(user uint64, at attendance.Millis, isCheckOut bool) 
 }
 
 // schedule returns the data from which a user's hours around a day are computed.
-func (s *shiftScan) schedule(user uint64, day attendance.Day) (attendance.JudgeInput, error) {
+func (s *timeCorrectionScan) schedule(user uint64, day attendance.Day) (attendance.EvalInput, error) {
 	if s.registers[day] == nil {
 		register, err := s.tx.Register(day.Only())
 		if err != nil {
-			return attendance.JudgeInput{}, err
+			return attendance.EvalInput{}, err
 		}
 		s.registers[day] = register
 	}

@@ -22,7 +22,7 @@ type school struct {
 	*schooltest.School
 	ani, budi, class uint64
 	tuesday          attendance.Day
-	monitor          *incomplete.ShiftMonitor
+	monitor          *incomplete.TimeCorrectionMonitor
 }
 
 func newSchool(t *testing.T) *school {
@@ -32,25 +32,27 @@ func newSchool(t *testing.T) *school {
 	s.class = s.AddGroup("X-1", attendance.Class, []uint64{s.ani})
 	s.AddSchedule(0, week(attendance.NewHours(7*60, 14*60)))
 	s.AddSchedule(s.AddGroup("Night", attendance.Class, []uint64{s.budi}), week(attendance.NewHours(22*60, 30*60)))
-	s.monitor = &incomplete.ShiftMonitor{Node: s, Clock: s.Clock, Log: slog.New(slog.DiscardHandler)}
+	s.monitor = &incomplete.TimeCorrectionMonitor{Node: s, Clock: s.Clock, Log: slog.New(slog.DiscardHandler)}
 	s.At(s.tuesday, "07:00")
 	return s
 }
 
-func (s *school) Shifts() (all []attendance.Shift) {
+func (s *school) TimeCorrections() (all []attendance.TimeCorrection) {
 	s.Must(s.State.View(func(tx *store.ReadTx) (err error) {
-		all, err = tx.Shifts()
+		all, err = tx.TimeCorrections()
 		return err
 	}))
 	return all
 }
 
 // propose proposes to move the last event. The span of the correction covers a week.
-func (s *school) propose(by attendance.Millis) attendance.Shift {
-	shift := attendance.Shift{First: s.Meta().Seq, Last: s.Meta().Seq, By: by, State: attendance.ShiftOffered}
-	shift.From, shift.Until = s.Now()-7*day, s.Now()+1
-	s.Do(attendance.PutShift{Shift: shift})
-	return shift
+func (s *school) propose(by attendance.Millis) attendance.TimeCorrection {
+	correction := attendance.TimeCorrection{
+		First: s.Meta().Seq, Last: s.Meta().Seq, By: by, State: attendance.TimeCorrectionOffered,
+	}
+	correction.From, correction.Until = s.Now()-7*day, s.Now()+1
+	s.Do(attendance.PutTimeCorrection{TimeCorrection: correction})
+	return correction
 }
 
 // wantDays checks the affected days, counted from Tuesday.
@@ -103,14 +105,14 @@ func TestTimeCorrectionAffectsAllDaysUntilItIsIndexed(t *testing.T) {
 	s := newSchool(t)
 	s.wantDays()
 	s.CheckIn(attendance.In, s.ani)
-	shift := s.propose(hour)
+	correction := s.propose(hour)
 	if got := s.monitor.Shifted(); !got.HasToday || !slices.Equal(got.Days, attendance.DaySet{attendance.Always()}) {
 		t.Errorf("got %+v, want all days", got)
 	}
 	s.wantDays(0)
 
-	shift.State = attendance.ShiftDeclined
-	s.Do(attendance.PutShift{Shift: shift})
+	correction.State = attendance.TimeCorrectionDeclined
+	s.Do(attendance.PutTimeCorrection{TimeCorrection: correction})
 	s.wantDays()
 }
 
@@ -139,10 +141,12 @@ func TestTimeCorrectionWithoutAnAmountAffectsTheDaysUpToItsStep(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newSchool(t)
 			s.CheckIn(attendance.In, s.ani)
-			shift := attendance.Shift{First: s.Meta().Seq, Last: s.Meta().Seq, State: attendance.ShiftOffered}
-			shift.From, shift.Until = s.Now(), s.Now()+1
-			run := attendance.ClockRun{First: shift.Last + 1, Began: s.Now(), After: s.Now(), IsStart: true}
-			s.Do(attendance.PutClockRun{ClockRun: run}, attendance.PutShift{Shift: shift})
+			correction := attendance.TimeCorrection{
+				First: s.Meta().Seq, Last: s.Meta().Seq, State: attendance.TimeCorrectionOffered,
+			}
+			correction.From, correction.Until = s.Now(), s.Now()+1
+			run := attendance.ClockRun{First: correction.Last + 1, Began: s.Now(), After: s.Now(), IsStart: true}
+			s.Do(attendance.PutClockRun{ClockRun: run}, attendance.PutTimeCorrection{TimeCorrection: correction})
 			for _, by := range tt.steps {
 				s.monitor.Update(t.Context())
 				run = attendance.ClockRun{First: s.Meta().Seq + 1, Began: run.Began + by, After: run.Began}

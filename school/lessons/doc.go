@@ -17,7 +17,7 @@
 //
 //   - Lessons with periods, and the permissions of a subject teacher, are disabled until the school sets bell times.
 //     The head of a group enters its activities without them, such as the meetings of a club ([CurrentMeeting]).
-//   - [attendance.JudgeLesson] computes marks on every read, so a late note or check-in corrects them.
+//   - [attendance.EvaluateLesson] computes marks on every read, so a late note or check-in corrects them.
 //   - Totals count time rather than entries. If two teachers record the same lesson, each pupil counts once; see
 //     [Counted].
 //   - A substitute's lesson belongs to the course of the teacher who was replaced.

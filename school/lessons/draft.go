@@ -71,11 +71,11 @@ func (d Draft) OffersAll() bool {
 
 // Row is one pupil on the form.
 type Row struct {
-	ID     uint64
-	Name   string
-	Letter attendance.Code       // the pupil's attendance code in the school session; Unknown if not taken
-	Mark   attendance.LessonMark // the mark that the pupil gets if the teacher answers Missing
-	Answer Answer
+	ID          uint64
+	Name        string
+	SessionCode attendance.Code       // the pupil's attendance code in the school session; Unknown if not taken
+	Mark        attendance.LessonMark // the mark that the pupil gets if the teacher answers Missing
+	Answer      Answer
 
 	// Requested is the code of a pending request that would excuse the pupil from the lesson, or 0. If the stored
 	// lesson has made that request, Answer is Sick or Excused.
@@ -281,7 +281,7 @@ func (d *Draft) readRow(
 	if err != nil {
 		return Row{}, err
 	}
-	row := Row{ID: p.ID, Name: p.Name, Letter: ofDay.Code, Session: ofDay}
+	row := Row{ID: p.ID, Name: p.Name, SessionCode: ofDay.Code, Session: ofDay}
 
 	// The form shows what the answer Missing would mean, such as sick or truant. A pupil whom the lesson already lists
 	// as missing keeps her mark. Any other would be missed now, and would lose this lesson's present mark.
@@ -291,7 +291,7 @@ func (d *Draft) readRow(
 		missed.Missing, missed.At = []uint64{p.ID}, s.Now()
 		unticked.facts.Observations = p.facts.Observations.WithoutTicksOf(stored.ID)
 	}
-	if row.Mark, err = marker.judge(unticked, missed, others); err != nil {
+	if row.Mark, err = marker.evaluate(unticked, missed, others); err != nil {
 		return Row{}, err
 	}
 
@@ -316,7 +316,7 @@ func (row *Row) AsPart() Answer { return expectedAnswers[row.Expected] }
 
 // expect sets row.Expected, row.IsInSession and row.Seen from what is known about the pupil. Outside a school session,
 // as for a prayer at 18:00, it considers only the pupil's leave.
-func (row *Row) expect(s *access.Scope, f attendance.JudgeInput, slot attendance.Slot, stored Marked) (err error) {
+func (row *Row) expect(s *access.Scope, f attendance.EvalInput, slot attendance.Slot, stored Marked) (err error) {
 	at := s.Now()
 	if stored.ID == 0 && stored.At != 0 {
 		at = min(at, stored.At)

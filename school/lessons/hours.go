@@ -17,7 +17,7 @@ import (
 // 07:00, a start at 08:00 moves every period by an hour.
 //
 // A session is a block of school hours, such as 07:00 to 14:15. A special day overrides the weekly schedule with a
-// holiday or other hours. An attendance.JudgeInput contains the schedules and special days from which sessions are
+// holiday or other hours. An attendance.EvalInput contains the schedules and special days from which sessions are
 // computed.
 
 const (
@@ -29,12 +29,12 @@ const (
 // readHours returns the data that determines the hours of the whole school (site) and of a group (own). The pupils of
 // an elective follow their class. So a group that is not a class gets the hours of the class that contains most of its
 // members, among the classes that have school on that day.
-func readHours(tx *store.ReadTx, group uint64, day attendance.Day) (site, own attendance.JudgeInput, _ error) {
+func readHours(tx *store.ReadTx, group uint64, day attendance.Day) (site, own attendance.EvalInput, _ error) {
 	site, err := tx.SiteFacts(day.Only().Widen(1))
 	if err != nil {
 		return site, own, err
 	}
-	inGroups := func(ids ...uint64) attendance.JudgeInput {
+	inGroups := func(ids ...uint64) attendance.EvalInput {
 		f := site
 		f.Groups = make(map[uint64]attendance.DaySet)
 		for _, id := range ids {
@@ -88,7 +88,7 @@ func countSharedMembers(tx *store.ReadTx, group uint64, day attendance.Day) (map
 
 // usualHours returns the start and end of a day by the weekly schedule, ignoring special days. It is zero for a day
 // off.
-func usualHours(f *attendance.JudgeInput, day attendance.Day) attendance.Hours {
+func usualHours(f *attendance.EvalInput, day attendance.Day) attendance.Hours {
 	if v := f.Version(day); v != nil {
 		return attendance.Extent(v.Week[day.Weekday()])
 	}

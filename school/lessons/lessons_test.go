@@ -29,7 +29,7 @@ func wantSeats(t *testing.T, d Draft, want string) {
 	t.Helper()
 	var got []string
 	for _, row := range d.Rows {
-		got = append(got, fmt.Sprintf("%s %s:%s", row.Name, row.Letter, row.Answer))
+		got = append(got, fmt.Sprintf("%s %s:%s", row.Name, row.SessionCode, row.Answer))
 	}
 	if strings.Join(got, ", ") != want {
 		t.Errorf("the rows are %q, want %q", got, want)

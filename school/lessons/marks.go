@@ -67,7 +67,7 @@ func Counted(all []Marked) map[uint64][]Mark {
 type Marker struct {
 	tx       *store.ReadTx
 	turnouts *store.Turnouts // decides whether a pupil without a check-in is absent or unknown
-	expects  bool            // also read whether check-ins were remote, which attendance.JudgeInput.Expect needs
+	expects  bool            // also read whether check-ins were remote, which attendance.EvalInput.Expect needs
 
 	day      attendance.Day
 	register *store.Register  // reads the facts of day
@@ -77,7 +77,7 @@ type Marker struct {
 // pupil is a user with the facts of one day.
 type pupil struct {
 	attendance.User
-	facts attendance.JudgeInput
+	facts attendance.EvalInput
 }
 
 // NewMarker returns a marker for the lessons of some days. It also works for other days, but more slowly.
@@ -106,7 +106,7 @@ func (m *Marker) Marks(l attendance.Lesson, users []uint64) ([]Mark, error) {
 		if marks[i].Code != attendance.Absent {
 			continue
 		}
-		if marks[i].LessonMark, err = m.judge(m.pupils[id], l, others); err != nil {
+		if marks[i].LessonMark, err = m.evaluate(m.pupils[id], l, others); err != nil {
 			return nil, err
 		}
 	}
@@ -122,7 +122,7 @@ func (m *Marker) skipped(l attendance.Lesson) (all []Mark, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		if attendance.JudgeLesson(p.facts, id, l, nil).Code != attendance.Skipped {
+		if attendance.EvaluateLesson(p.facts, id, l, nil).Code != attendance.Skipped {
 			continue
 		}
 
@@ -165,7 +165,7 @@ func (m *Marker) read(user uint64, day attendance.Day) (p pupil, err error) {
 			return p, err
 		}
 		// Unless expects is set, read only what attendance codes (letters) need.
-		m.register.LettersOnly = !m.expects
+		m.register.CodesOnly = !m.expects
 		m.day, m.pupils = day, make(map[uint64]pupil)
 	}
 
@@ -179,11 +179,11 @@ func (m *Marker) read(user uint64, day attendance.Day) (p pupil, err error) {
 	return p, err
 }
 
-// judge computes the mark of a missing pupil. An absence is unsure while the pupil's attendance code for the school
+// evaluate computes the mark of a missing pupil. An absence is unsure while the pupil's attendance code for the school
 // session is unknown. For example, on a day without check-ins, a pupil who is missing at a prayer may well be at
 // school.
-func (m *Marker) judge(p pupil, l attendance.Lesson, others []attendance.Lesson) (attendance.LessonMark, error) {
-	mark := attendance.JudgeLesson(p.facts, p.ID, l, others)
+func (m *Marker) evaluate(p pupil, l attendance.Lesson, others []attendance.Lesson) (attendance.LessonMark, error) {
+	mark := attendance.EvaluateLesson(p.facts, p.ID, l, others)
 	if _, isDuring := p.facts.SchoolSessionOf(l); mark.Code != attendance.Absent || mark.Unsure || !isDuring {
 		return mark, nil
 	}
@@ -200,7 +200,7 @@ func (m *Marker) judge(p pupil, l attendance.Lesson, others []attendance.Lesson)
 // the pupil is in no group.
 func (m *Marker) sessionMark(p pupil, slot attendance.Slot) (attendance.Mark, error) {
 	session, _ := p.facts.SessionOf(slot)
-	v, err := m.turnouts.Judge(p.User, p.facts, session.Day)
+	v, err := m.turnouts.Evaluate(p.User, p.facts, session.Day)
 	if err != nil || len(v.Marks) == 0 {
 		return attendance.Mark{}, err
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // A club or a dormitory keeps its attendance in meetings. A meeting is an activity that is named after its group, and
-// changes no school day; see [attendance.JudgeInput.IsClub]. This file chooses the meeting that a teacher means.
+// changes no school day; see [attendance.EvalInput.IsClub]. This file chooses the meeting that a teacher means.
 
 // The hours of a group's first meeting begin at the last half hour, and last an hour.
 const (

@@ -152,15 +152,15 @@ func TestErasedPeopleStayInLessonsAndJoinNone(t *testing.T) {
 	}
 }
 
-// wantLetters checks the attendance codes of Ani, Budi and Citra on Monday.
-func (s *school) wantLetters(want string) {
+// wantCodes checks the attendance codes of Ani, Budi and Citra on Monday.
+func (s *school) wantCodes(want string) {
 	s.T.Helper()
-	judged, err := schooltest.Read(s.School, admin, func(scope *access.Scope) ([]store.Judged, error) {
+	evaluated, err := schooltest.Read(s.School, admin, func(scope *access.Scope) ([]store.UserCodes, error) {
 		scope.MarkChecked()
-		return scope.Turnouts(monday.Only(), attendance.MaxMillis).Letters([]uint64{ani, budi, citra})
+		return scope.Turnouts(monday.Only(), attendance.MaxMillis).Codes([]uint64{ani, budi, citra})
 	})
 	s.Must(err)
-	if got := fmt.Sprint(judged[0].Letters[0][0], judged[1].Letters[0][0], judged[2].Letters[0][0]); got != want {
+	if got := fmt.Sprint(evaluated[0].Codes[0][0], evaluated[1].Codes[0][0], evaluated[2].Codes[0][0]); got != want {
 		s.T.Errorf("the letters are %s, want %s", got, want)
 	}
 }
@@ -171,12 +171,12 @@ func TestAttendanceCodesFollowALessonThatIsChangedMovedAndDeleted(t *testing.T) 
 	e := maths(monday)
 	e.Answers[budi] = Missing
 	saved := s.teach(e)
-	s.wantLetters("present absent present")
+	s.wantCodes("present absent present")
 
 	e.ID, e.Seq = saved.ID, saved.Seq
 	e.Answers = map[uint64]Answer{ani: Missing, budi: Late, citra: NotPart}
 	saved = s.teach(e)
-	s.wantLetters("absent late unknown")
+	s.wantCodes("absent late unknown")
 
 	s.At(monday+1, "08:49")
 	for _, step := range []struct {
@@ -185,11 +185,11 @@ func TestAttendanceCodesFollowALessonThatIsChangedMovedAndDeleted(t *testing.T) 
 	}{{monday + 1, "unknown unknown unknown"}, {monday, "absent late unknown"}} {
 		e.Seq, e.Date = saved.Seq, step.day.String()
 		saved = s.teach(e)
-		s.wantLetters(step.want)
+		s.wantCodes(step.want)
 	}
 
 	s.Must(Delete(t.Context(), s.Caller(teacher), "delete", saved.ID))
-	s.wantLetters("unknown unknown unknown")
+	s.wantCodes("unknown unknown unknown")
 }
 
 func TestMovedLessonLeavesWhatAnotherLessonSaw(t *testing.T) {
@@ -212,7 +212,7 @@ func TestMovedLessonLeavesWhatAnotherLessonSaw(t *testing.T) {
 			first.ID, first.Seq = saved.ID, saved.Seq
 			move(&first)
 			s.teach(first)
-			s.wantLetters("present absent present")
+			s.wantCodes("present absent present")
 		})
 	}
 }
@@ -237,7 +237,7 @@ func TestTakingBackAPresentMarkRemovesItsEvidence(t *testing.T) {
 	s.teach(e)
 	s.approveRequests(budi)
 	s.wantMarks(saved.ID, attendance.Absent, attendance.Sick, attendance.Present)
-	s.wantLetters("absent sick present")
+	s.wantCodes("absent sick present")
 }
 
 func TestLessonKeepsTheAttendanceCodesOfAClosedMonth(t *testing.T) {
@@ -253,7 +253,7 @@ func TestLessonKeepsTheAttendanceCodesOfAClosedMonth(t *testing.T) {
 	e.Answers = map[uint64]Answer{budi: Present, citra: Missing}
 	s.teach(e)
 	s.Must(Delete(t.Context(), s.Caller(teacher), "delete", first.ID))
-	s.wantLetters("present absent unknown")
+	s.wantCodes("present absent unknown")
 }
 
 func TestLessonThatWaitedBeyondTheClosingOfItsMonthIsRefused(t *testing.T) {

@@ -27,7 +27,7 @@ func (m *Machines) Admit(ctx context.Context, serial string, from netip.Addr) (*
 	if err == nil {
 		machine, err = findCaller(ctx, c)
 	}
-	if err != nil && !errors.Is(err, access.ErrNoSession) {
+	if err != nil && !errors.Is(err, access.ErrNoSignIn) {
 		return nil, err
 	}
 

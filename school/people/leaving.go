@@ -275,15 +275,15 @@ func AbsentSince(s *access.Scope, user uint64) (since attendance.Day, _ error) {
 		return 0, err
 	}
 
-	all, _ := attendance.JudgeDays(facts, days, s.Now())
+	all, _ := attendance.EvaluateDays(facts, days, s.Now())
 	// Walk back from today to the last day with attendance or leave. letters has one code for each session of a day.
-	for i, letters := range slices.Backward(all) {
-		if slices.ContainsFunc(letters.Codes(), func(c attendance.Code) bool {
+	for i, codes := range slices.Backward(all) {
+		if slices.ContainsFunc(codes.Unpadded(), func(c attendance.Code) bool {
 			return c != attendance.Absent && c != attendance.NoSchool && c != attendance.NotYet
 		}) {
 			break
 		}
-		if letters[0] == attendance.Absent {
+		if codes[0] == attendance.Absent {
 			since = days.Since + attendance.Day(i)
 		}
 	}

@@ -45,7 +45,7 @@ func RecordShown(
 	var key string
 	var isRecorded bool
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
-		sum := sha256.Sum256(fmt.Appendln(nil, s.Today(), c.Session().ID, c.APIToken, note, secrets))
+		sum := sha256.Sum256(fmt.Appendln(nil, s.Today(), c.SignIn().ID, c.APIToken, note, secrets))
 		key = fmt.Sprintf("shown-%x", sum[:16])
 		command, err := c.Command(key, note)
 		if err != nil {

@@ -276,9 +276,9 @@ func EraseUser(ctx context.Context, c *access.Caller, key string, id uint64) err
 	return actOnUser(ctx, c, key, id, attendance.EraseUser{UserID: id})
 }
 
-// EndSessions signs a user out everywhere.
-func EndSessions(ctx context.Context, c *access.Caller, key string, id uint64) error {
-	return actOnUser(ctx, c, key, id, attendance.BumpSessionEpoch{UserID: id})
+// EndSignIns signs a user out everywhere.
+func EndSignIns(ctx context.Context, c *access.Caller, key string, id uint64) error {
+	return actOnUser(ctx, c, key, id, attendance.BumpSignInEpoch{UserID: id})
 }
 
 // actOnUser proposes a command about a user, if the caller may act for that user.

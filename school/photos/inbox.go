@@ -17,7 +17,7 @@ const slowAfter = 5 * time.Second
 // sender identifies the source of an upload. The guardians of a pupil share a principal, and differ in their sessions.
 type sender struct {
 	principal attendance.Principal
-	session   attendance.SessionID // 0 unless the principal is a guardian
+	signIn    attendance.SignInID // 0 unless the principal is a guardian
 }
 
 // inbox accounts for the memory of a node's uploads. Its methods may be called concurrently.

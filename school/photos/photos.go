@@ -57,8 +57,8 @@ func AreFull(tx *store.ReadTx) (bool, error) {
 // [access.Scope.ToView] has widened with further permissions, such as those of the front desk.
 func Of(s *access.Scope, note attendance.Fact) (Letter, error) {
 	p, errPhoto := s.Photo(note.ID)
-	may, errRights := rightsTo(s, note)
-	if err := errors.Join(errPhoto, errRights); err != nil {
+	may, errPermissions := permissionsTo(s, note)
+	if err := errors.Join(errPhoto, errPermissions); err != nil {
 		return Letter{}, err
 	}
 
@@ -89,7 +89,7 @@ func MayAddFor(s *access.Scope, user uint64) (bool, error) {
 	n := attendance.Note{
 		UserID: user, Dates: attendance.Dates{First: s.Today(), Last: s.Today()}, ByGuardian: isGuardian(s),
 	}
-	may, err := rightsTo(s, attendance.Fact{Content: n})
+	may, err := permissionsTo(s, attendance.Fact{Content: n})
 	if err != nil {
 		return false, err
 	}
@@ -117,7 +117,7 @@ func NoteFor(s *access.Scope, entered attendance.Note) (uint64, error) {
 		return 0, nil
 	}
 
-	may, err := rightsTo(s, newest)
+	may, err := permissionsTo(s, newest)
 	if err != nil || !may.add {
 		return 0, err
 	}
@@ -213,8 +213,8 @@ func CheckAdd(s *access.Scope, id uint64) error {
 		return err
 	}
 	p, errPhoto := s.Photo(id)
-	may, errRights := rightsTo(s, note)
-	if err := errors.Join(errPhoto, errRights); err != nil {
+	may, errPermissions := permissionsTo(s, note)
+	if err := errors.Join(errPhoto, errPermissions); err != nil {
 		return err
 	}
 	if err := checkView(s, note); err != nil {
@@ -249,49 +249,49 @@ func takesPhoto(n attendance.Note) bool {
 	return n.Code != attendance.Late && n.State != attendance.Withdrawn
 }
 
-// rights are a caller's permissions for the photo of one note.
-type rights struct {
+// permissions are a caller's permissions for the photo of one note.
+type permissions struct {
 	openAny bool // may open a photo from any sender
 	openOwn bool // may open a photo that the caller has sent
 	add     bool
 }
 
-// rightsTo returns the caller's permissions for the photo of a note. They depend on who calls, and on whether the note
-// is about a pupil.
-func rightsTo(s *access.Scope, note attendance.Fact) (rights, error) {
+// permissionsTo returns the caller's permissions for the photo of a note. They depend on who calls, and on whether the
+// note is about a pupil.
+func permissionsTo(s *access.Scope, note attendance.Fact) (permissions, error) {
 	s.MarkChecked()
 	n, _ := note.Content.(attendance.Note)
 	person, err := s.User(n.UserID)
 	if err != nil || person.Erased {
-		return rights{}, err
+		return permissions{}, err
 	}
 
 	// For a guardian, s.Viewer is the child, so isOwn means that the note is about that child.
 	isOwn := person.ID == s.Viewer.ID
 	switch kind := s.Principal().Kind; {
 	case kind == attendance.GuardianPrincipal:
-		return rights{openOwn: isOwn, add: isOwn && n.ByGuardian}, nil
+		return permissions{openOwn: isOwn, add: isOwn && n.ByGuardian}, nil
 	case kind != attendance.UserPrincipal:
 		// The caller is not a person, but for example a device.
-		return rights{}, nil
+		return permissions{}, nil
 	case person.Role != attendance.Student:
 		// The note is about a member of the staff.
 		may := isOwn || s.ToOverseeStaff().Everyone()
-		return rights{openAny: may, openOwn: may, add: may}, nil
+		return permissions{openAny: may, openOwn: may, add: may}, nil
 	case s.Viewer.Role == attendance.Student:
 		// The caller is a pupil. NoRequests is the setting that stops pupils from requesting leave themselves.
-		return rights{openOwn: isOwn, add: isOwn && !n.ByGuardian && !s.Params().NoRequests}, nil
+		return permissions{openOwn: isOwn, add: isOwn && !n.ByGuardian && !s.Params().NoRequests}, nil
 	}
 
 	// The caller is a member of the staff, and the note is about a pupil. Adding a photo requires the permission to
 	// change all days of the note.
 	changer, err := s.ToChangeFor(n.Days(), n.UserID)
 	if err != nil {
-		return rights{}, err
+		return permissions{}, err
 	}
 	err = changer.NeedAll(n.UserID, n.Days())
 	if err != nil && !problem.IsCode(err, problem.CodeForbidden) {
-		return rights{}, err
+		return permissions{}, err
 	}
-	return rights{openAny: facts.Sees(s, note), openOwn: true, add: err == nil}, nil
+	return permissions{openAny: facts.Sees(s, note), openOwn: true, add: err == nil}, nil
 }

@@ -121,7 +121,7 @@ func (u *Uploads) add(ctx context.Context, c *access.Caller, key string, note ui
 func senderOf(c *access.Caller) sender {
 	from := sender{principal: c.Principal()}
 	if from.principal.Kind == attendance.GuardianPrincipal {
-		from.session = c.Sender().Session
+		from.signIn = c.Sender().SignIn
 	}
 	return from
 }

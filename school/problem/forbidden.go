@@ -14,7 +14,7 @@ const (
 	RuleStaffOnly     Rule = "staff_only"
 	RulePrincipalOnly Rule = "principal_only"
 	RuleDevicesOnly   Rule = "devices_only"
-	RuleNeedsSession  Rule = "needs_session" // an API token cannot do this
+	RuleNeedsSignIn   Rule = "needs_session" // an API token cannot do this
 	RuleRoleChanged   Rule = "role_changed"
 	RuleNeedsDuty     Rule = "needs_duty" // it needs an assignment for today, such as the front desk
 )

@@ -53,7 +53,7 @@ func (c *changes) add(tx *store.ReadTx, e attendance.Event) error {
 
 	tap, _ := e.Detail.(attendance.Tap) // zero unless the event is a check-in
 	isArrivalToday := tap.Kind == attendance.In && tap.Day == c.today && !tap.Offline
-	mayChangeCodes := effect.Letters
+	mayChangeCodes := effect.Codes
 	if mayChangeCodes && !isArrivalToday {
 		c.earlier = e.Seq
 	}

@@ -14,12 +14,12 @@ import (
 // school hours, and a person's running session is the one that applies now. For a night from 22:00 to 06:00, its day
 // may be yesterday.
 
-// JudgedDay is one person's computed attendance on one day.
-type JudgedDay struct {
+// EvaluatedDay is one person's computed attendance on one day.
+type EvaluatedDay struct {
 	UserID uint64
 	Day    attendance.Day
 
-	attendance.Verdict // the attendance code and times of each session
+	attendance.DayResult // the attendance code and times of each session
 }
 
 // Days selects the people and days whose attendance is listed.
@@ -54,7 +54,7 @@ func ReadDays(q *input.Query, today attendance.Day, now attendance.Millis) Days 
 
 // Page returns the days that the caller may see, by user and day, and the cursor of the next page, or 0. Days without
 // an attendance code are included only for a single user.
-func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
+func (d Days) Page(s *access.Scope) (page []EvaluatedDay, next uint64, err error) {
 	// Add the permissions that the caller has only for these days, such as those of the front desk.
 	s = s.ToView(d.Days())
 	people, err := d.people(s)
@@ -97,11 +97,11 @@ func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
 			case len(page) == d.Limit:
 				return page, position, nil
 			default:
-				v, err := turnouts.Judge(u, facts, day)
+				v, err := turnouts.Evaluate(u, facts, day)
 				if err != nil {
 					return nil, 0, err
 				}
-				page = append(page, JudgedDay{id, day, v})
+				page = append(page, EvaluatedDay{id, day, v})
 			}
 		}
 	}
@@ -109,7 +109,7 @@ func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
 }
 
 // lists reports whether the list has an item for the person whom f describes on a day.
-func (d Days) lists(f *attendance.JudgeInput, day attendance.Day) bool {
+func (d Days) lists(f *attendance.EvalInput, day attendance.Day) bool {
 	if d.GroupID != 0 {
 		return f.InAny(day, d.GroupID)
 	}

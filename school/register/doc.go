@@ -14,6 +14,6 @@
 //     the member was absent, and a letter is an attendance code.
 //   - A look is the time to which a form's answers refer.
 //   - A person's running session is the session that applies at a given time, even before its start or after its end;
-//     see [attendance.JudgeInput.Running].
+//     see [attendance.EvalInput.Running].
 //   - A night is a session that is open at midnight.
 package register

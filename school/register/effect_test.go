@@ -17,25 +17,27 @@ type userDay struct {
 	day  attendance.Day
 }
 
-// judgement contains the marks of a user's day, and the attendance codes, which also depend on the classmates.
-type judgement struct {
-	marks   []attendance.Mark
-	letters attendance.Letters
+// evaluation contains the marks of a user's day, and the attendance codes, which also depend on the classmates.
+type evaluation struct {
+	marks []attendance.Mark
+	codes attendance.DayCodes
 }
 
-// judgeAll computes all pupils' attendance on some days, as of a fixed time.
-func (x *indexes) judgeAll(tx *store.ReadTx, days attendance.DayRange, asOf attendance.Millis) map[userDay]judgement {
-	judged, err := tx.Turnouts(days, asOf).Letters([]uint64{2, 3, 4, 5, 6, 7, 8, 9})
+// evaluateAll computes all pupils' attendance on some days, as of a fixed time.
+func (x *indexes) evaluateAll(
+	tx *store.ReadTx, days attendance.DayRange, asOf attendance.Millis,
+) map[userDay]evaluation {
+	evaluated, err := tx.Turnouts(days, asOf).Codes([]uint64{2, 3, 4, 5, 6, 7, 8, 9})
 	x.Must(err)
-	all := make(map[userDay]judgement)
-	for _, j := range judged {
-		for i, letters := range j.Letters {
+	all := make(map[userDay]evaluation)
+	for _, j := range evaluated {
+		for i, codes := range j.Codes {
 			day := days.Since + attendance.Day(i)
-			marks := attendance.Judge(j.Facts, day, asOf).Marks
+			marks := attendance.Evaluate(j.Facts, day, asOf).Marks
 			for i := range marks {
 				marks[i].Flags &^= attendance.ClaimPending
 			}
-			all[userDay{j.User.ID, day}] = judgement{marks, letters}
+			all[userDay{j.User.ID, day}] = evaluation{marks, codes}
 		}
 	}
 	return all
@@ -59,10 +61,10 @@ func (x *indexes) rareEvent() attendance.Body {
 func (x *indexes) checkEffects(body attendance.Body) {
 	days := attendance.DayRange{Since: x.Today() - 18, Until: x.Today() + 3}
 	asOf := x.Now()
-	var before map[userDay]judgement
+	var before map[userDay]evaluation
 	var seq uint64
 	x.Must(x.State.View(func(tx *store.ReadTx) error {
-		before, seq = x.judgeAll(tx, days, asOf), tx.Meta().Seq
+		before, seq = x.evaluateAll(tx, days, asOf), tx.Meta().Seq
 		return nil
 	}))
 
@@ -78,14 +80,14 @@ func (x *indexes) checkEffects(body attendance.Body) {
 			effects = append(effects, effect)
 		}
 
-		for at, after := range x.judgeAll(tx, days, asOf) {
+		for at, after := range x.evaluateAll(tx, days, asOf) {
 			isOwn := !reflect.DeepEqual(after.marks, before[at].marks)
-			if !isOwn && after.letters == before[at].letters {
+			if !isOwn && after.codes == before[at].codes {
 				continue
 			}
 			x.seen[fmt.Sprintf("own %t", isOwn)]++
 			if !slices.ContainsFunc(effects, func(e attendance.Effect) bool {
-				return e.Letters && e.Days.Has(at.day) && (!isOwn || e.Everyone || slices.Contains(e.Users, at.user))
+				return e.Codes && e.Days.Has(at.day) && (!isOwn || e.Everyone || slices.Contains(e.Users, at.user))
 			}) {
 				x.T.Fatalf("%T %+[1]v has the effects %+v, and changes %+v\nfrom %+v\n  to %+v",
 					body, effects, at, before[at], after)

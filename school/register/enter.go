@@ -26,8 +26,8 @@ func (s Row) enter(roll *attendance.PutRoll, answer Answer, c Change) {
 	s.observe(roll, answer, c)
 
 	// letter collects the note or correction for the member, and is empty so far.
-	letter := attendance.RollLetter{UserID: s.ID}
-	if !hasCode || s.gets(want, *roll, letter) {
+	code := attendance.RollCode{UserID: s.ID}
+	if !hasCode || s.gets(want, *roll, code) {
 		return
 	}
 
@@ -37,21 +37,21 @@ func (s Row) enter(roll *attendance.PutRoll, answer Answer, c Change) {
 			roll.Withdrawn = append(roll.Withdrawn, f.ID)
 		}
 	}
-	if s.gets(want, *roll, letter) {
+	if s.gets(want, *roll, code) {
 		return
 	}
 
 	// Then revert an earlier correction, add a note, and as the last resort replace both with a new correction.
-	letter.Clears = s.HasCorrectedLetter
-	if answer.isLeave() && !s.gets(want, *roll, letter) {
-		letter.Note = want
+	code.Clears = s.HasCorrectedCode
+	if answer.isLeave() && !s.gets(want, *roll, code) {
+		code.Note = want
 	}
-	if !s.gets(want, *roll, letter) {
-		letter = attendance.RollLetter{UserID: s.ID, Corrected: want}
+	if !s.gets(want, *roll, code) {
+		code = attendance.RollCode{UserID: s.ID, Corrected: want}
 	}
-	letter = s.withoutOutdated(letter)
-	if letter != (attendance.RollLetter{UserID: s.ID}) {
-		roll.Letters = append(roll.Letters, letter)
+	code = s.withoutOutdated(code)
+	if code != (attendance.RollCode{UserID: s.ID}) {
+		roll.Codes = append(roll.Codes, code)
 	}
 }
 
@@ -161,7 +161,7 @@ func (s Row) isMistake(f attendance.Fact, want attendance.Code, call attendance.
 
 // gets reports whether the member would have the attendance code want after the roll call is stored with the facts of
 // l. Late also counts as Present, unless a correction has set it.
-func (s Row) gets(want attendance.Code, roll attendance.PutRoll, l attendance.RollLetter) bool {
+func (s Row) gets(want attendance.Code, roll attendance.PutRoll, l attendance.RollCode) bool {
 	if s.overrulesMissingEvidence(want) {
 		return false
 	}
@@ -177,7 +177,7 @@ func (s Row) gets(want attendance.Code, roll attendance.PutRoll, l attendance.Ro
 	}
 
 	day, number := s.Session.Day, s.Session.Number
-	switch got := attendance.Judge(f, day, s.person.now).Marks[number-1].Code; got {
+	switch got := attendance.Evaluate(f, day, s.person.now).Marks[number-1].Code; got {
 	case attendance.NotYet, attendance.NoSchool: // A pupil who is only in clubs has NoSchool.
 		return want == attendance.Absent
 	case attendance.Late:

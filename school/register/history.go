@@ -38,7 +38,7 @@ type Stamp struct {
 
 // ReadHistory returns the entries of a person's day in the order of time. f is the person's data for that day; see
 // [ReadPerson]. It checks no permissions, and the facts contain their private reasons.
-func ReadHistory(tx *store.ReadTx, u attendance.User, f attendance.JudgeInput, day attendance.Day) ([]Entry, error) {
+func ReadHistory(tx *store.ReadTx, u attendance.User, f attendance.EvalInput, day attendance.Day) ([]Entry, error) {
 	h := history{tx: tx, user: u, facts: f, day: day}
 	if err := cmp.Or(h.addCheckIns(), h.addObservations(), h.addEntered(), h.addEnded()); err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ func ReadHistory(tx *store.ReadTx, u attendance.User, f attendance.JudgeInput, d
 type history struct {
 	tx      *store.ReadTx
 	user    attendance.User
-	facts   attendance.JudgeInput
+	facts   attendance.EvalInput
 	day     attendance.Day
 	entries []Entry
 }
@@ -77,7 +77,7 @@ func (h *history) addCheckIns() error {
 }
 
 // uncorrected returns the person's data without the corrections.
-func (h *history) uncorrected() attendance.JudgeInput {
+func (h *history) uncorrected() attendance.EvalInput {
 	f := h.facts
 	f.Entered = slices.DeleteFunc(slices.Clone(f.Entered), func(x attendance.Fact) bool {
 		return x.Kind() == attendance.CorrectionFact
@@ -86,7 +86,7 @@ func (h *history) uncorrected() attendance.JudgeInput {
 }
 
 // CheckInsOf returns the check-ins of all sessions of a day. A stay across two sessions appears once.
-func CheckInsOf(f attendance.JudgeInput, day attendance.Day) (all []attendance.Sighting) {
+func CheckInsOf(f attendance.EvalInput, day attendance.Day) (all []attendance.Sighting) {
 	for number := range uint8(attendance.MaxSessions) {
 		for _, x := range f.CheckIns(day, number+1) {
 			if !slices.Contains(all, x) {
@@ -221,7 +221,7 @@ func (h *history) addCodes(e *Entry) (err error) {
 	}
 	turnouts := h.tx.Turnouts(h.day.Only(), e.At)
 	codeAfter := func(seq uint64) (attendance.Code, error) {
-		v, err := turnouts.Judge(h.user, h.asOf(seq), h.day)
+		v, err := turnouts.Evaluate(h.user, h.asOf(seq), h.day)
 		if err != nil || int(c.Session) > len(v.Marks) {
 			return 0, err
 		}
@@ -236,7 +236,7 @@ func (h *history) addCodes(e *Entry) (err error) {
 }
 
 // asOf returns the person's data as it was after the event seq. Schedules and memberships stay as they are now.
-func (h *history) asOf(seq uint64) attendance.JudgeInput {
+func (h *history) asOf(seq uint64) attendance.EvalInput {
 	f := h.facts
 	f.Entered = slices.DeleteFunc(slices.Clone(f.Entered), func(x attendance.Fact) bool {
 		isListed := slices.ContainsFunc(h.entries, func(e Entry) bool { return e.Seq == x.Seq })

@@ -108,8 +108,8 @@ func (x *indexes) prune() {
 func (x *indexes) shift() {
 	ahead := pick(x.school, 20*time.Minute, 24*time.Hour)
 	x.Clock.Advance(ahead)
-	s := attendance.Shift{First: x.Meta().Seq + 1, By: -attendance.Millis(ahead.Milliseconds())}
-	s.From, s.State = x.Now(), attendance.ShiftRunning
+	s := attendance.TimeCorrection{First: x.Meta().Seq + 1, By: -attendance.Millis(ahead.Milliseconds())}
+	s.From, s.State = x.Now(), attendance.TimeCorrectionRunning
 	x.live(10)
 	x.Do(attendance.Audit{Action: "noise"})
 	s.Last, s.Until = x.Meta().Seq, x.Now()+1
@@ -123,7 +123,7 @@ func (x *indexes) shift() {
 			x.seen["shifted event"]++
 		}
 	})
-	x.Do(attendance.PutShift{Shift: s})
+	x.Do(attendance.PutTimeCorrection{TimeCorrection: s})
 }
 
 // readOlderState reads the indexes in one state after they have followed a newer one.

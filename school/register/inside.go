@@ -93,7 +93,7 @@ func (m Member) RemoteCheckIn(queued attendance.Sighting) attendance.Sighting {
 // decidingRemote returns the last remote check-in up to now, if the remote check-ins decide whether the person is
 // inside. Otherwise it returns zero. f is the person's attendance data, and p the whereabouts that follow from it.
 func decidingRemote(
-	f *attendance.JudgeInput, day attendance.Day, now attendance.Millis, p attendance.Presence,
+	f *attendance.EvalInput, day attendance.Day, now attendance.Millis, p attendance.Presence,
 ) (last attendance.Sighting) {
 	for _, x := range f.RemoteCheckIns() {
 		if last.At < x.At && x.At <= p.Since {

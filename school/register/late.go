@@ -243,7 +243,7 @@ func (s Row) hasLaterDecision(code attendance.Code) bool {
 // withoutOutdated returns l, the note or correction that the answer would store, without the parts that a later note or
 // correction supersedes. Among several notes or corrections, the one that is stored last wins, so a delayed roll call
 // must not store its own after a newer one.
-func (s Row) withoutOutdated(l attendance.RollLetter) attendance.RollLetter {
+func (s Row) withoutOutdated(l attendance.RollCode) attendance.RollCode {
 	// A later correction for this session supersedes the answer if it sets the code or the arrival, or clears the code.
 	isCorrected := slices.ContainsFunc(s.later.Entered, func(f attendance.Fact) bool {
 		c, ok := f.Content.(attendance.Correction)

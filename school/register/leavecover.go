@@ -139,7 +139,7 @@ func CheckLeave(s *access.Scope, n attendance.Note, confirmed string) error {
 }
 
 // hasSchoolDay reports whether a person has school on one of some days.
-func hasSchoolDay(person *attendance.JudgeInput, days attendance.DayRange) bool {
+func hasSchoolDay(person *attendance.EvalInput, days attendance.DayRange) bool {
 	for day := days.Since; day < days.Until; day++ {
 		if len(person.Timetable(day)) > 0 {
 			return true
@@ -158,7 +158,7 @@ func (p Person) CoverOn(s *access.Scope, day attendance.Day) (cover Cover) {
 			return Cover{}
 		}
 	}
-	if cover.State == attendance.Approved && slices.ContainsFunc(p.Verdict(day).Marks, isOverruled) {
+	if cover.State == attendance.Approved && slices.ContainsFunc(p.Result(day).Marks, isOverruled) {
 		return Cover{}
 	}
 	return cover
@@ -187,7 +187,7 @@ func (p Person) coverOf(s *access.Scope, day attendance.Day, session uint8, want
 	corrected := p.Facts.Corrections(day, session).Code
 	hasCode := func(m attendance.Mark) bool { return m.Code == corrected }
 	isLeave := corrected >= attendance.Sick && corrected <= attendance.OnDuty
-	if isLeave && slices.ContainsFunc(p.Verdict(day).Marks, hasCode) {
+	if isLeave && slices.ContainsFunc(p.Result(day).Marks, hasCode) {
 		return Cover{Day: day, Code: corrected, State: attendance.Approved}
 	}
 	return cover

@@ -75,8 +75,8 @@ func (d *LeaveDays) findAbsent(s *access.Scope, before attendance.Day) {
 	excused := d.withNote(attendance.Sick, 0)
 	for day := before - 1; d.past.Has(day) && len(d.Absent) < maxAbsentDays; day-- {
 		isAbsent := func(m attendance.Mark) bool { return m.Code == attendance.Absent }
-		i := slices.IndexFunc(d.person.Verdict(day).Marks, isAbsent)
-		if i >= 0 && excused.Verdict(day).Marks[i].Code == attendance.Sick && d.mayEnter(day) {
+		i := slices.IndexFunc(d.person.Result(day).Marks, isAbsent)
+		if i >= 0 && excused.Result(day).Marks[i].Code == attendance.Sick && d.mayEnter(day) {
 			d.Absent = d.offer(s, d.Absent, day)
 		}
 	}
@@ -120,8 +120,8 @@ type AttendedSession struct {
 func (d LeaveDays) Overruled(code attendance.Code, reason attendance.NoteReason) (all []AttendedSession) {
 	excused := d.withNote(code, reason)
 	for day := d.past.Since; d.past.Has(day); day++ {
-		for i, m := range d.person.Verdict(day).Marks {
-			if m.Code.IsAttending() && excused.Verdict(day).Marks[i].Code == code && d.mayEnter(day) {
+		for i, m := range d.person.Result(day).Marks {
+			if m.Code.IsAttending() && excused.Result(day).Marks[i].Code == code && d.mayEnter(day) {
 				all = append(all, AttendedSession{day, uint8(i + 1), m.Code})
 			}
 		}
@@ -144,12 +144,12 @@ func (d LeaveDays) withNote(code attendance.Code, reason attendance.NoteReason) 
 func (p Person) mayMiss(day attendance.Day) bool {
 	hours := p.Facts.Timetable(day)
 	hasCome := func(m attendance.Mark) bool { return m.Code.IsAttending() }
-	return p.now < p.Facts.Zone.At(day, hours[len(hours)-1].End) && !slices.ContainsFunc(p.Verdict(day).Marks, hasCome)
+	return p.now < p.Facts.Zone.At(day, hours[len(hours)-1].End) && !slices.ContainsFunc(p.Result(day).Marks, hasCome)
 }
 
 // isMissing reports whether the person is known to have come to no session of a day, and has no leave.
 func (p Person) isMissing(day attendance.Day) bool {
-	marks := p.Verdict(day).Marks
+	marks := p.Result(day).Marks
 	isSettled := func(m attendance.Mark) bool { return !m.Code.IsMissing() }
 	return len(marks) > 0 && !marks[0].ShowsUnknown() && !slices.ContainsFunc(marks, isSettled)
 }

@@ -35,9 +35,9 @@ func AtOneTime(a, b *attendance.Lesson) bool {
 // CountOnce returns one pupil's marks with only one mark for entries that are [AtOneTime], as when two teachers share a
 // lesson. It reorders all, and the result shares its memory.
 //
-// [attendance.JudgeLesson] has already applied a present or late mark to any entry of which it covers half. Among the
-// marks that remain, CountOnce prefers a skipped lesson ([attendance.LessonMark.HasSkipped]), then the longest entry,
-// then the lower code (Present before Late), and then the mark that comes first in all.
+// [attendance.EvaluateLesson] has already applied a present or late mark to any entry of which it covers half. Among
+// the marks that remain, CountOnce prefers a skipped lesson ([attendance.LessonMark.HasSkipped]), then the longest
+// entry, then the lower code (Present before Late), and then the mark that comes first in all.
 func CountOnce(all []InLesson) []InLesson {
 	rank := func(x InLesson) int {
 		if x.Mark.HasSkipped() {
@@ -171,7 +171,7 @@ func (all attendees) withLessons(a Attendee) (Member, error) {
 
 // addLessons counts the marks of the session. If two teachers mark the pupil absent in the same lesson, at 07:05 and at
 // 07:50, that counts as one absent mark. It counts as none if one of them has marked the pupil present.
-func (m *Member) addLessons(f attendance.JudgeInput, marks []InLesson) {
+func (m *Member) addLessons(f attendance.EvalInput, marks []InLesson) {
 	for _, x := range marks {
 		m.Lessons.Add(*x.Lesson, x.Mark, f.Zone)
 		// A present mark in an elective changes no code, but the pupil must be looked for in an evacuation.
@@ -224,7 +224,7 @@ func (all attendees) lessonsOf(a Attendee) (marks []InLesson, _ error) {
 		}
 	}
 	for i, x := range marks {
-		marks[i].Mark = attendance.JudgeLesson(a.Facts, a.User.ID, *x.Lesson, own)
+		marks[i].Mark = attendance.EvaluateLesson(a.Facts, a.User.ID, *x.Lesson, own)
 	}
 	return marks, nil
 }

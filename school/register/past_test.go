@@ -20,18 +20,18 @@ func (x *indexes) checkPast(s *access.Scope) {
 	users := pick(x.school, []uint64{2, 3, 4, 5, 6, 7, 8, 9}, []uint64{2, 3, 4}, []uint64{x.pupil()})
 	got, err := x.past.Read(s.ReadTx, users, days, s.Now())
 	x.Must(err)
-	want, err := s.Turnouts(days, s.Now()).Letters(users)
+	want, err := s.Turnouts(days, s.Now()).Codes(users)
 	x.Must(err)
 
 	for i, fresh := range want {
-		x.equal(fmt.Sprint("letters of ", fresh.User.ID, " from ", days.Since), got[i].Letters, fresh.Letters)
+		x.equal(fmt.Sprint("letters of ", fresh.User.ID, " from ", days.Since), got[i].Codes, fresh.Codes)
 		x.equal("user", got[i].User, fresh.User)
 		for class := uint64(1); class <= classes; class++ {
 			x.equal("days in a class", got[i].Groups[class].Within(days), fresh.Facts.Groups[class].Within(days))
 		}
 
 		var t attendance.Totals
-		t.Add(fresh.Letters...)
+		t.Add(fresh.Codes...)
 		x.seen["unknown letter"] += int(t[attendance.Unknown])
 	}
 }

@@ -11,14 +11,14 @@ import (
 // marks, sick notes and corrections. A day has one code for each session, a block of school hours such as a morning.
 type Person struct {
 	User  attendance.User
-	Facts attendance.JudgeInput
+	Facts attendance.EvalInput
 
 	now attendance.Millis // the time as of which the codes are computed
 
-	// letters contains the attendance codes of each day from since on. They were computed with the classmates' data,
+	// codes contains the attendance codes of each day from since on. They were computed with the classmates' data,
 	// so an absence has the code Unknown if attendance was not taken in the class.
-	letters []attendance.Letters
-	since   attendance.Day
+	codes []attendance.DayCodes
+	since attendance.Day
 
 	noGate bool // see AsShown
 }
@@ -37,11 +37,11 @@ func ReadPerson(s *access.Scope, user uint64, days attendance.DayRange) (Person,
 	}
 
 	now := s.Now()
-	judged, err := s.Turnouts(days, now).Letters([]uint64{user})
+	evaluated, err := s.Turnouts(days, now).Codes([]uint64{user})
 	if err != nil {
 		return Person{}, err
 	}
-	return Person{User: u, Facts: facts, now: now, since: days.Since, letters: judged[0].Letters}, nil
+	return Person{User: u, Facts: facts, now: now, since: days.Since, codes: evaluated[0].Codes}, nil
 }
 
 // AsShown returns the person set up to produce the marks that pages show, as every [Attendee] and [Member] is. In a
@@ -57,18 +57,18 @@ func (p *Person) awaitsRoll(day attendance.Day, number uint8) bool {
 	return p.noGate && !p.Facts.Absence(day, number).IsStated
 }
 
-// Verdict returns the current attendance codes for a day of the period. Unlike [attendance.Judge], it tells Absent
+// Result returns the current attendance codes for a day of the period. Unlike [attendance.Evaluate], it tells Absent
 // from Unknown.
-func (p Person) Verdict(day attendance.Day) attendance.Verdict {
-	v := attendance.Judge(p.Facts, day, p.now)
-	var letters attendance.Letters
-	if i := int(day - p.since); i >= 0 && i < len(p.letters) {
-		letters = p.letters[i]
+func (p Person) Result(day attendance.Day) attendance.DayResult {
+	v := attendance.Evaluate(p.Facts, day, p.now)
+	var codes attendance.DayCodes
+	if i := int(day - p.since); i >= 0 && i < len(p.codes) {
+		codes = p.codes[i]
 	}
 
 	for i, m := range v.Marks {
 		switch {
-		case m.Code == attendance.Absent && letters[i] == attendance.Unknown:
+		case m.Code == attendance.Absent && codes[i] == attendance.Unknown:
 			v.Marks[i].Code = attendance.Unknown
 		case m.Code == attendance.NotYet && p.awaitsRoll(day, uint8(i+1)):
 			v.Marks[i].Flags |= attendance.AwaitsRoll

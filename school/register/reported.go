@@ -22,7 +22,7 @@ import (
 // the member has come. It prefers a request that the caller may approve. Any other request is returned without its
 // text, and reduced to the day of the session.
 func guardianReport(s *access.Scope, m Member) (report attendance.Fact, mayApprove bool) {
-	if !m.Missing() || m.HasCorrectedLetter {
+	if !m.Missing() || m.HasCorrectedCode {
 		return report, false
 	}
 

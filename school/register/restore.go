@@ -21,7 +21,7 @@ func (s Row) resolvesDoubt() bool {
 // stores nothing about her. After a restore, the resent form is the only evidence that she came, and Restate returns
 // Late.
 func (s Row) Restate(shown OpenedRow) Answer {
-	if !s.Missing() || s.HasCorrectedLetter {
+	if !s.Missing() || s.HasCorrectedCode {
 		return Unknown
 	}
 	if shown.Evidence.isCheckIn() {

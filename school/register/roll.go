@@ -90,10 +90,10 @@ type Member struct {
 	Notes      []attendance.Fact // the reports of sickness, leave or lateness for the session, by seq
 	Lessons    InLessons         // zero in a roll call, and while lessons are off
 
-	HasCorrectedLetter bool // staff have set the attendance code by hand, so a note has no effect
-	IsDisputed         bool // two teachers contradict each other; see [attendance.Dispute]
-	IsLater            bool // the session does not accept check-ins yet, like an afternoon session at 09:00
-	IsUncounted        bool // the day is before the school counts attendance
+	HasCorrectedCode bool // staff have set the attendance code by hand, so a note has no effect
+	IsDisputed       bool // two teachers contradict each other; see [attendance.Dispute]
+	IsLater          bool // the session does not accept check-ins yet, like an afternoon session at 09:00
+	IsUncounted      bool // the day is before the school counts attendance
 
 	presence attendance.Presence // where the person is now, regardless of the attendance code
 	remote   attendance.Sighting // see RemoteCheckIn
@@ -167,8 +167,8 @@ func readMembers(s *access.Scope, users []uint64, keep func(Attendee) bool) ([]M
 	return all.members(users, keep)
 }
 
-// judge computes the attendance of everyone who is or may be on a group's class list.
-func (all attendees) judge(group uint64) (j judged, err error) {
+// evaluate computes the attendance of everyone who is or may be on a group's class list.
+func (all attendees) evaluate(group uint64) (j evaluated, err error) {
 	register, err := all.register(all.today)
 	if err != nil {
 		return j, err
@@ -244,7 +244,7 @@ func (all attendees) members(users []uint64, keep func(Attendee) bool) ([]Member
 // member computes a person's entry on a class list, without the marks from lessons.
 func (all attendees) member(a Attendee) Member {
 	day := a.Session.Day
-	v := a.Verdict(day)
+	v := a.Result(day)
 	m := Member{ID: a.User.ID, Name: a.User.Name, Role: a.User.Role, Mark: a.markIn(v), NextChange: v.NextChange}
 	m.Session = a.Session
 	if len(v.Marks) == 0 { // A person without a group has no session.
@@ -279,7 +279,7 @@ func (all attendees) member(a Attendee) Member {
 			m.Notes = append(m.Notes, f)
 		}
 	}
-	m.HasCorrectedLetter = a.Facts.Corrections(day, m.Session.Number).Code != 0
+	m.HasCorrectedCode = a.Facts.Corrections(day, m.Session.Number).Code != 0
 
 	// Determine where the person is now. That may change sooner than the attendance code does.
 	m.presence = a.Facts.Presence(day, all.at)

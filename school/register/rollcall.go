@@ -127,7 +127,7 @@ func (s Row) isTickedByAll() bool {
 	case s.Answer == Away:
 		return !s.Left()
 	}
-	return s.Missing() && !s.HasCorrectedLetter
+	return s.Missing() && !s.HasCorrectedCode
 }
 
 // Suggestion returns the change with which a new form opens the row, or zero. A teacher without an answer is marked
@@ -239,7 +239,7 @@ func (all attendees) sessionOf(group uint64, day attendance.Day, number uint8) (
 	if day != 0 && number != 0 {
 		return day, number, nil
 	}
-	j, err := all.judge(group)
+	j, err := all.evaluate(group)
 	if err != nil {
 		return 0, 0, err
 	}
@@ -368,7 +368,7 @@ func (a Attendee) checkedInAt(m attendance.Mark) attendance.Millis {
 		return 0
 	}
 	rest := a.Facts.WithoutRemote(attendance.In, attendance.Out)
-	m = attendance.Judge(rest, a.Session.Day, a.now).Marks[a.Session.Number-1]
+	m = attendance.Evaluate(rest, a.Session.Day, a.now).Marks[a.Session.Number-1]
 	return cmp.Or(m.ArrivedAt, m.LeftAt)
 }
 
@@ -378,7 +378,7 @@ func (r *RollCall) answerOf(s Row) Answer {
 	case s.Excused():
 		return Answer(s.Code.String())
 	// A member who has not come is Absent only if a correction or this roll call has stated it.
-	case s.Missing() && (s.HasCorrectedLetter || slices.Contains(r.stored.Missing, s.ID)):
+	case s.Missing() && (s.HasCorrectedCode || slices.Contains(r.stored.Missing, s.ID)):
 		return Absent
 	case !s.Arrived():
 		return Unknown
@@ -388,7 +388,7 @@ func (r *RollCall) answerOf(s Row) Answer {
 	case slices.ContainsFunc(s.own, isAwayAfterwards):
 		return Away
 	// Only lateness that staff have entered shows as Late. After a late check-in, the row shows Present.
-	case s.IsLate() && (s.HasCorrectedLetter || s.hasOwn(attendance.Late)):
+	case s.IsLate() && (s.HasCorrectedCode || s.hasOwn(attendance.Late)):
 		return Late
 	}
 	return Present

@@ -23,14 +23,14 @@ type Rolls struct {
 	events  store.EventFollower
 	key     cacheKey              // if it changes, the whole cache is discarded
 	changes changes               // the newest event that has affected each user, or everyone
-	kept    map[uint64]judged     // by group
+	kept    map[uint64]evaluated  // by group
 	streaks map[uint64]keptStreak // by user: the consecutive days of absence
 
 	groups, inOrder []attendance.Group // the cached argument and result of sorted
 }
 
-// judged is the computed attendance of a group's people, as of the event with the sequence number seq.
-type judged struct {
+// evaluated is the computed attendance of a group's people, as of the event with the sequence number seq.
+type evaluated struct {
 	seq     uint64
 	members []Member // by name
 	others  []Member // not on the class list now, but may join it without a change of memberships
@@ -91,13 +91,13 @@ func (r *Rolls) sorted(groups []attendance.Group) []attendance.Group {
 	return inOrder
 }
 
-// judged returns the people of a group, from the cache as far as that is valid. Each person is evaluated without the
+// evaluated returns the people of a group, from the cache as far as that is valid. Each person is evaluated without the
 // classmates, so no absence is marked as unknown yet. It checks no permissions.
-func (r *Rolls) judged(all attendees, key cacheKey, group uint64) (judged, error) {
+func (r *Rolls) evaluated(all attendees, key cacheKey, group uint64) (evaluated, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if err := r.follow(all.s.ReadTx, key); err != nil {
-		return judged{}, err
+		return evaluated{}, err
 	}
 
 	// This caller's transaction may be older or newer than the cached result. A member is valid for both if no event
@@ -108,14 +108,14 @@ func (r *Rolls) judged(all attendees, key cacheKey, group uint64) (judged, error
 	isOutdated := func(m *Member) bool { return r.changes.users[m.ID] > common || !m.steady.Has(all.at) }
 
 	// Reevaluate only the outdated members if possible, and otherwise the whole group.
-	var j judged
+	var j evaluated
 	var ok bool
 	var err error
 	if isKept && r.changes.all <= common {
 		j, ok, err = all.update(group, old, isOutdated)
 	}
 	if !ok && err == nil {
-		j, err = all.judge(group)
+		j, err = all.evaluate(group)
 	}
 	if err != nil {
 		return j, err
@@ -141,14 +141,16 @@ func (r *Rolls) follow(tx *store.ReadTx, key cacheKey) error {
 func (r *Rolls) forget(tx *store.ReadTx) (seq uint64, _ error) {
 	seq = tx.Meta().Seq
 	r.changes = changes{today: r.key.today, all: seq, earlier: seq, users: make(map[uint64]uint64)}
-	r.kept = make(map[uint64]judged)
+	r.kept = make(map[uint64]evaluated)
 	r.streaks = make(map[uint64]keptStreak)
 	return seq, nil
 }
 
 // update returns j with its outdated members reevaluated. ok is false if the group must be evaluated from scratch,
 // because it may have other people or another order now.
-func (all attendees) update(group uint64, j judged, isOutdated func(*Member) bool) (_ judged, ok bool, err error) {
+func (all attendees) update(
+	group uint64, j evaluated, isOutdated func(*Member) bool,
+) (_ evaluated, ok bool, err error) {
 	for i := range j.others {
 		if isOutdated(&j.others[i]) {
 			return j, false, nil

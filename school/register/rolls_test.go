@@ -89,7 +89,7 @@ func (s *school) fact() attendance.Content {
 	dates := attendance.Dates{First: day, Last: day}
 	state := pick(s, attendance.Approved, attendance.Approved, attendance.Requested)
 	bound := func(m attendance.Minute) attendance.Bound { return attendance.Bound{Set: true, At: m} }
-	at, letter := attendance.Override{Set: true, At: from}, pick(s, attendance.Present, attendance.Sick)
+	at, code := attendance.Override{Set: true, At: from}, pick(s, attendance.Present, attendance.Sick)
 	missing, groups := pick(s, nil, []uint64{2, 3, 4, 5, 6, 7}), pick(s, nil, []uint64{s.class()})
 	return pick[attendance.Content](s,
 		attendance.Note{UserID: user, Dates: dates, Code: pick(s, attendance.Sick, attendance.Excused), State: state},
@@ -99,7 +99,7 @@ func (s *school) fact() attendance.Content {
 		},
 		attendance.Correction{UserID: user, Day: day, Session: 1, In: at, Reason: "r"},
 		attendance.Correction{UserID: user, Day: day, Session: 1, Out: at, Reason: "r"},
-		attendance.Correction{UserID: user, Day: day, Session: 1, Code: letter, Reason: "r"},
+		attendance.Correction{UserID: user, Day: day, Session: 1, Code: code, Reason: "r"},
 		attendance.RollCall{GroupID: s.class(), Day: day, Session: 1, Missing: missing},
 		attendance.SpecialDay{Name: "D", Dates: dates, Groups: groups, Sessions: s.sessions()},
 		attendance.Assignment{ScheduleID: s.class(), GroupID: s.class(), DayRange: day.Onwards()},

@@ -32,7 +32,7 @@ func ReadAttendee(s *access.Scope, user uint64, at attendance.Millis) (Attendee,
 }
 
 // Mark returns the session's attendance code with its times and flags. It is zero for a person who is in no group.
-func (a Attendee) Mark() attendance.Mark { return a.markIn(a.Verdict(a.Session.Day)) }
+func (a Attendee) Mark() attendance.Mark { return a.markIn(a.Result(a.Session.Day)) }
 
 // IsUncounted reports whether a record is a check-in after the end of the session, by a person who has attended no
 // session of that day. On a day off, it reports false.
@@ -42,7 +42,7 @@ func (a Attendee) IsUncounted(r attendance.Record) bool {
 		return false
 	}
 	hasCome := func(m attendance.Mark) bool { return m.ArrivedAt != 0 || m.Code.IsAttending() }
-	return !slices.ContainsFunc(a.Verdict(s.Day).Marks, hasCome)
+	return !slices.ContainsFunc(a.Result(s.Day).Marks, hasCome)
 }
 
 // CountedDuplicates returns the duplicates in [from, until) that count like records, in the form of [RowOf]. An example
@@ -66,7 +66,7 @@ func (a Attendee) CountedDuplicates(tx *store.ReadTx, from, until attendance.Mil
 
 // markIn returns the mark of the session from the computed attendance of its day. A person without a schedule is either
 // present or not there yet.
-func (a Attendee) markIn(v attendance.Verdict) attendance.Mark {
+func (a Attendee) markIn(v attendance.DayResult) attendance.Mark {
 	if len(v.Marks) == 0 {
 		return attendance.Mark{}
 	}

@@ -53,14 +53,14 @@ func readSource(tx *store.ReadTx, o attendance.Observation) (seen Seen, l attend
 // row of a form. isOwn identifies the form's own observations, which are skipped. Observations from before the person's
 // first check-in at school are outdated, and are also skipped. It checks no permissions.
 func SeenByOthers(
-	tx *store.ReadTx, f attendance.JudgeInput, look attendance.Look, isOwn func(attendance.Observed) bool,
+	tx *store.ReadTx, f attendance.EvalInput, look attendance.Look, isOwn func(attendance.Observed) bool,
 ) (Seen, error) {
 	for _, o := range slices.Backward(f.Observations.In(look.Session.Day, look.Session.Number)) {
 		if o.At > look.At || o.Saw == 0 || isOwn(o) {
 			continue
 		}
 		// Compute when the person arrived. A remote check-in does not count, because it does not prove being at school.
-		came := attendance.Judge(f.WithoutRemote(attendance.In), o.Day, look.At).Marks[o.Session-1].ArrivedAt
+		came := attendance.Evaluate(f.WithoutRemote(attendance.In), o.Day, look.At).Marks[o.Session-1].ArrivedAt
 		if o.At < came && came <= look.At {
 			break
 		}
@@ -75,7 +75,7 @@ func SeenByOthers(
 		if err != nil {
 			return Seen{}, err
 		}
-		switch mark := attendance.JudgeLesson(f, o.UserID, l, others); mark.Code {
+		switch mark := attendance.EvaluateLesson(f, o.UserID, l, others); mark.Code {
 		case attendance.Skipped, attendance.Absent:
 			if mark.HasSkipped() {
 				seen.Code = attendance.Skipped

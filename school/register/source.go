@@ -72,7 +72,7 @@ func (s Row) StoredAnswer() Answer {
 
 // Source returns the entry that has overruled a teacher's answer in the row.
 func (s Row) Source(tx *store.ReadTx, teacher attendance.Principal) (Source, error) {
-	if s.HasCorrectedLetter {
+	if s.HasCorrectedCode {
 		return s.lastCorrection(tx)
 	}
 	if s.Excused() {

@@ -99,12 +99,12 @@ func absentDaysBefore(s *access.Scope, members []Member, day attendance.Day) (ma
 	// Each round reads twice as many days, so the cost follows the length of a streak.
 	days, open := firstDays(day), slices.Sorted(maps.Keys(streaks))
 	for len(open) > 0 {
-		all, err := s.Turnouts(days, s.Now()).Letters(open)
+		all, err := s.Turnouts(days, s.Now()).Codes(open)
 		if err != nil {
 			return nil, err
 		}
 		for _, j := range all {
-			streaks[j.User.ID].extend(j.Letters, days, day)
+			streaks[j.User.ID].extend(j.Codes, days, day)
 		}
 		open = slices.DeleteFunc(open, func(id uint64) bool {
 			k := streaks[id]
@@ -116,10 +116,10 @@ func absentDaysBefore(s *access.Scope, members []Member, day attendance.Day) (ma
 }
 
 // extend continues the count through the attendance codes of earlier days. Today can end it, and does not count.
-func (k *streak) extend(letters []attendance.Letters, days attendance.DayRange, today attendance.Day) {
+func (k *streak) extend(codes []attendance.DayCodes, days attendance.DayRange, today attendance.Day) {
 	for day := days.Until - 1; day >= max(days.Since, k.floor) && !k.ended; day-- {
 		var t attendance.Totals
-		t.Add(letters[day-days.Since])
+		t.Add(codes[day-days.Since])
 		// The streak ends on a day with a session that counts and is not an absence.
 		k.ended = t.SchoolDays() > t[attendance.Absent]
 		if day == today {

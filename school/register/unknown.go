@@ -42,7 +42,7 @@ func (u unknowns) roll(g attendance.Group) (Roll, error) {
 // members returns the members of a group, with Unknown in place of each unproven absence. It copies the cached members
 // only if it replaces a code.
 func (u unknowns) members(group uint64) ([]Member, error) {
-	j, err := u.rolls.judged(u.all, u.key, group)
+	j, err := u.rolls.evaluated(u.all, u.key, group)
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +72,7 @@ func (u unknowns) members(group uint64) ([]Member, error) {
 // count returns a group's turnouts on a day, by adding up its cached members. ok is false unless all members are in a
 // session of that day: at 02:00, some may be in Monday's overnight session, and others already in Tuesday.
 func (u unknowns) count(group uint64, day attendance.Day) (sum attendance.Turnouts, ok bool, _ error) {
-	j, err := u.rolls.judged(u.all, u.key, group)
+	j, err := u.rolls.evaluated(u.all, u.key, group)
 	if err != nil {
 		return nil, false, err
 	}
@@ -92,10 +92,10 @@ func (u unknowns) count(group uint64, day attendance.Day) (sum attendance.Turnou
 
 // findUnknown determines which absences of the session's day are Unknown.
 func (a *Attendee) findUnknown(t *store.Turnouts) error {
-	v, err := t.Judge(a.User, a.Facts, a.Session.Day)
+	v, err := t.Evaluate(a.User, a.Facts, a.Session.Day)
 	if err != nil {
 		return err
 	}
-	a.since, a.letters = a.Session.Day, []attendance.Letters{v.Letters()}
+	a.since, a.codes = a.Session.Day, []attendance.DayCodes{v.Codes()}
 	return nil
 }

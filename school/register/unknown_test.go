@@ -37,35 +37,35 @@ func (s *school) plainTurnouts(scope *access.Scope, group uint64, day attendance
 	return sum
 }
 
-// plainVerdict computes a day's attendance, and takes the code Unknown from plainTurnouts.
-func (s *school) plainVerdict(scope *access.Scope, p Person, day attendance.Day) attendance.Verdict {
+// plainResult computes a day's attendance, and takes the code Unknown from plainTurnouts.
+func (s *school) plainResult(scope *access.Scope, p Person, day attendance.Day) attendance.DayResult {
 	turnouts := scope.Turnouts(day.Only(), scope.Now())
 	turnouts.Kept = func(group uint64, day attendance.Day) (attendance.Turnouts, bool, error) {
 		return s.plainTurnouts(scope, group, day), true, nil
 	}
-	v, err := turnouts.Judge(p.User, p.Facts, day)
+	v, err := turnouts.Evaluate(p.User, p.Facts, day)
 	s.Must(err)
 	return v
 }
 
-// compareDays fails unless each reader returns the results of plainVerdict for some days. It adds them to totals.
+// compareDays fails unless each reader returns the results of plainResult for some days. It adds them to totals.
 func (s *school) compareDays(scope *access.Scope, days attendance.DayRange, totals *attendance.Totals) {
-	together, err := scope.Turnouts(days, scope.Now()).Letters([]uint64{2, 3, 4, 5, 6, 7, 8, 9})
+	together, err := scope.Turnouts(days, scope.Now()).Codes([]uint64{2, 3, 4, 5, 6, 7, 8, 9})
 	s.Must(err)
 	shared := scope.Turnouts(s.Today().Only(), scope.Now())
 	for _, j := range together {
 		alone, err := ReadPerson(scope, j.User.ID, days)
 		s.Must(err)
-		for i, letters := range j.Letters {
+		for i, codes := range j.Codes {
 			day := days.Since + attendance.Day(i)
-			want := s.plainVerdict(scope, alone, day)
-			got, err := shared.Judge(alone.User, alone.Facts, day)
+			want := s.plainResult(scope, alone, day)
+			got, err := shared.Evaluate(alone.User, alone.Facts, day)
 			s.Must(err)
-			own := alone.Verdict(day)
-			if letters != want.Letters() || !reflect.DeepEqual(got, want) || !reflect.DeepEqual(own, want) {
-				s.T.Fatalf("user %d on %s: %v, %+v and %+v, want %+v", j.User.ID, day, letters, got, own, want)
+			own := alone.Result(day)
+			if codes != want.Codes() || !reflect.DeepEqual(got, want) || !reflect.DeepEqual(own, want) {
+				s.T.Fatalf("user %d on %s: %v, %+v and %+v, want %+v", j.User.ID, day, codes, got, own, want)
 			}
-			totals.Add(letters)
+			totals.Add(codes)
 		}
 	}
 }
@@ -92,7 +92,7 @@ func (s *school) compareMembers(kept *Rolls, scope *access.Scope) {
 			s.Must(err)
 			alone, err := ReadEveryone(scope, []uint64{m.ID})
 			s.Must(err)
-			want := a.markIn(s.plainVerdict(scope, a.Person, a.Session.Day))
+			want := a.markIn(s.plainResult(scope, a.Person, a.Session.Day))
 			if m.Mark != want || a.Mark() != want || alone[0].Mark != want {
 				s.T.Fatalf("user %d: %+v, %+v and %+v, want %+v", m.ID, m.Mark, a.Mark(), alone[0].Mark, want)
 			}

@@ -223,13 +223,13 @@ func (s *School) CheckIn(kind attendance.Kind, users ...uint64) {
 
 // Token returns the token of a session of a user. It never expires.
 func (s *School) Token(user uint64) string {
-	id, err := access.NewSessionID(bytes.NewReader(make([]byte, 8)), access.Marks{})
+	id, err := access.NewSignInID(bytes.NewReader(make([]byte, 8)), access.SignInFlags{})
 	s.Must(err)
 	return s.TokenWithID(user, id)
 }
 
 // TokenWithID is like Token, for a session with the given id.
-func (s *School) TokenWithID(user uint64, id attendance.SessionID) string {
+func (s *School) TokenWithID(user uint64, id attendance.SignInID) string {
 	return access.Claims{User: user, ID: id, Issued: s.Now(), Expires: attendance.MaxMillis}.Sign(s.secret)
 }
 

@@ -19,7 +19,7 @@ var All = []Setting{
 	Gate.row(),
 	CheckOut.row(),
 	StaffAttendance.row(),
-	WiderRights.row(),
+	WiderPermissions.row(),
 	GuardianKeys.row(),
 	Photos.row(),
 	{Name: "no_requests", Section: Rules, Kind: Box, get: getNoRequests, set: setNoRequests},
@@ -44,7 +44,7 @@ var All = []Setting{
 }
 
 // Offered contains the switches that are on in a new school. An existing school is asked whether it wants them.
-var Offered = []Switch{WiderRights, GuardianKeys}
+var Offered = []Switch{WiderPermissions, GuardianKeys}
 
 // Setting describes one school-wide setting. [All] lists them.
 type Setting struct {

@@ -18,10 +18,10 @@ var (
 	// StaffAttendance is on if the school wants the attendance of its staff. See [store.ReadTx.StaffPauses].
 	StaffAttendance = Switch{Name: "staff_attendance", Default: true, item: attendance.NoStaffItem}
 
-	// WiderRights lets the principal take any roll call, name substitute teachers, and close a month's reports for
+	// WiderPermissions lets the principal take any roll call, name substitute teachers, and close a month's reports for
 	// signing. It also lets homeroom teachers correct days of this month and the previous one. A new school starts with
 	// it.
-	WiderRights = Switch{Name: "wider_rights", item: "wider-rights"}
+	WiderPermissions = Switch{Name: "wider_rights", item: "wider-rights"}
 
 	// GuardianKeys lets a pupil's guardians request their sign-in link by message, so that they need no printed slip
 	// from the school. A new school starts with it.

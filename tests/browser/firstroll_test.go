@@ -20,10 +20,10 @@ func TestTeachersFirstPageWithoutAGate(t *testing.T) {
 	defer s.Close()
 	today, teacher := time.Now().In(zone).Format(time.DateOnly), s.account(t, "teacher")
 	class := s.classWithoutGate(t, today)
-	var session struct{ User struct{ ID uint64 } }
+	var signedIn struct{ User struct{ ID uint64 } }
 	login := map[string]any{"login": teacher.Email, "password": teacher.Password}
-	s.call(t, http.MethodPost, "/session", login, &session)
-	charge := map[string]any{"users": []uint64{session.User.ID}, "as_teachers": true, "since": today}
+	s.call(t, http.MethodPost, "/session", login, &signedIn)
+	charge := map[string]any{"users": []uint64{signedIn.User.ID}, "as_teachers": true, "since": today}
 	s.call(t, http.MethodPost, fmt.Sprintf("/groups/%d/join", class), charge, nil)
 
 	admin := newTab(t, newDevice(t, b, chromium.Phone), s.node(0))

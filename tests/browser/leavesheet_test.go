@@ -40,11 +40,11 @@ func newLetterClass(t *testing.T, s *demo, b *chromium.Browser, absentees int) l
 	c.id = created.ID
 
 	teacher := s.account(t, "teacher")
-	var session struct{ User struct{ ID uint64 } }
-	s.call(t, http.MethodPost, "/session", object{"login": teacher.Email, "password": teacher.Password}, &session)
+	var signedIn struct{ User struct{ ID uint64 } }
+	s.call(t, http.MethodPost, "/session", object{"login": teacher.Email, "password": teacher.Password}, &signedIn)
 	join := fmt.Sprintf("/groups/%d/join", c.id)
 	s.call(t, http.MethodPost, join, object{"users": pupils, "since": since}, nil)
-	charge := object{"users": []uint64{session.User.ID}, "as_teachers": true, "since": since}
+	charge := object{"users": []uint64{signedIn.User.ID}, "as_teachers": true, "since": since}
 	s.call(t, http.MethodPost, join, charge, nil)
 
 	day := []object{{"start": "00:15", "end": "06:00"}}

@@ -16,8 +16,8 @@ import (
 
 const signInDialog = `document.querySelector("#sign-in-again")`
 
-// expireSession ends the session of a tab's browser, and returns a function that undoes that.
-func (p *tab) expireSession() (restore func() error) {
+// expireSignIn ends the session of a tab's browser, and returns a function that undoes that.
+func (p *tab) expireSignIn() (restore func() error) {
 	p.t.Helper()
 	restore, err := p.ExpireCookie(p.base, "hadir_session")
 	must(p.t, err)
@@ -33,15 +33,15 @@ func (p *tab) signInAgain(password string) {
 	p.click("#sign-in-again .main")
 }
 
-// sessionSchool is a school with a class that has lessons now.
-type sessionSchool struct {
+// signInSchool is a school with a class that has lessons now.
+type signInSchool struct {
 	*demo
 	browser *chromium.Browser
 	class   uint64
 }
 
 // openAsAdmin opens a path on a new phone, and signs in on the way.
-func (s sessionSchool) openAsAdmin(t *testing.T, path string) (*tab, *chromium.Device) {
+func (s signInSchool) openAsAdmin(t *testing.T, path string) (*tab, *chromium.Device) {
 	t.Helper()
 	admin, phone := s.account(t, "admin"), newDevice(t, s.browser, chromium.Phone)
 	p := newTab(t, phone, s.node(0))
@@ -54,11 +54,11 @@ func (s sessionSchool) openAsAdmin(t *testing.T, path string) (*tab, *chromium.D
 	return p, phone
 }
 
-func TestPagesAtTheEndOfASession(t *testing.T) {
+func TestPagesAtTheEndOfASignIn(t *testing.T) {
 	t.Parallel()
 	b := requireBrowser(t)
 	zone, env := zoneAtHalfPastMidnight(t)
-	s := sessionSchool{demo: startDemo(t, harness.DemoOptions{Nodes: 1, Env: env}), browser: b}
+	s := signInSchool{demo: startDemo(t, harness.DemoOptions{Nodes: 1, Env: env}), browser: b}
 	defer s.Close()
 	s.class = s.classWithoutGate(t, time.Now().In(zone).Format(time.DateOnly))
 
@@ -72,12 +72,12 @@ func TestPagesAtTheEndOfASession(t *testing.T) {
 	t.Run("a guardian's sign-out clears the other tabs", s.guardianSignOutClearsTabs)
 }
 
-func (s sessionSchool) formIsSavedOnce(t *testing.T) {
+func (s signInSchool) formIsSavedOnce(t *testing.T) {
 	const save = `form[action="/admin/people"] button.main`
 	p, _ := s.openAsAdmin(t, "/admin/people/new")
 	must(t, p.Type("[name=name]", "Kirana Semalam"))
 	value[int](p, `document.querySelector("[name=class]").selectedIndex = 1`)
-	p.expireSession()
+	p.expireSignIn()
 
 	p.click(save)
 	p.await(signInDialog)
@@ -99,7 +99,7 @@ func (s sessionSchool) formIsSavedOnce(t *testing.T) {
 }
 
 // On iOS 15.0 to 15.3, a submit event has the submitter null.
-func (s sessionSchool) oldIPhoneKeepsTheButton(t *testing.T) {
+func (s signInSchool) oldIPhoneKeepsTheButton(t *testing.T) {
 	const save = `form[action="/admin/people"] button.main`
 	p, _ := s.openAsAdmin(t, "/admin/people/new")
 	value[any](p, fmt.Sprintf(`Object.defineProperty(SubmitEvent.prototype, "submitter", { get: () => null });
@@ -109,32 +109,32 @@ func (s sessionSchool) oldIPhoneKeepsTheButton(t *testing.T) {
 	p.await(`location.pathname === "/me"`)
 }
 
-func (s sessionSchool) rollCallIsSent(t *testing.T) {
+func (s signInSchool) rollCallIsSent(t *testing.T) {
 	p, _ := s.openAsAdmin(t, fmt.Sprintf("/groups/%d/roll-call", s.class))
 	p.click(".roll [name=all]")
-	p.expireSession()
+	p.expireSignIn()
 	p.click(".roll .save")
 	p.signInAgain(s.account(t, "admin").Password)
 	p.awaitText(".done", "is saved")
 }
 
-func (s sessionSchool) livePageStaysWithInput(t *testing.T) {
+func (s signInSchool) livePageStaysWithInput(t *testing.T) {
 	const refresh = `document.dispatchEvent(new CustomEvent("hadir:refresh"))`
 	const field = `form[action="/desk/hours"] [data-clock]`
 	p, _ := s.openAsAdmin(t, "/desk")
 	value[bool](p, fmt.Sprintf(`document.querySelector(%q).closest("details").open = true`, field))
 	must(t, p.Type(field, "05:30"))
-	p.expireSession()
+	p.expireSignIn()
 	value[bool](p, refresh)
 	p.signInAgain(s.account(t, "admin").Password)
 	p.await(fmt.Sprintf(`!%s && document.querySelector(%q).value.includes("05:30")`, signInDialog, field))
 
 	p.open("/desk")
-	p.expireSession()
+	p.expireSignIn()
 	p.await(refresh + ` && document.querySelector("[name=next]")?.value === "/desk"`)
 }
 
-func (s sessionSchool) formSurvivesItsButtons(t *testing.T) {
+func (s signInSchool) formSurvivesItsButtons(t *testing.T) {
 	const isKept = `document.querySelector("[name=text]")?.value === "Lomba"`
 	path := fmt.Sprintf("/groups/%d/notes", s.class)
 	p, _ := s.openAsAdmin(t, path)
@@ -150,14 +150,14 @@ func (s sessionSchool) formSurvivesItsButtons(t *testing.T) {
 	p.await(fmt.Sprintf("location.pathname === %q", path)) // Back and Reload do not submit the form again.
 }
 
-func (s sessionSchool) signOutClearsTabs(t *testing.T) {
+func (s signInSchool) signOutClearsTabs(t *testing.T) {
 	first, phone := s.openAsAdmin(t, fmt.Sprintf("/groups/%d/guardians", s.class))
 	first.awaitText("main", s.students[0].Name)
 	newTab(t, phone, s.node(0)).signOut()
 	first.await(`document.querySelector("#login")`)
 }
 
-func (s sessionSchool) guardianSignOutClearsTabs(t *testing.T) {
+func (s signInSchool) guardianSignOutClearsTabs(t *testing.T) {
 	var pupil person
 	var link struct{ URL string }
 	s.call(t, http.MethodPost, "/users", map[string]any{"name": "Wulan Tautan", "role": "student"}, &pupil)
@@ -202,10 +202,10 @@ const editForms = `(() => {
 	return edited.map((form) => form.getAttribute("action"));
 })()`
 
-// TestEveryFormOutlivesItsSession submits the forms of every page without a session.
+// TestEveryFormOutlivesItsSignIn submits the forms of every page without a session.
 // TestEveryLinkAndFormOfEveryPageWorks in tests/http checks their refusals, and what a browser without JavaScript
 // shows.
-func TestEveryFormOutlivesItsSession(t *testing.T) {
+func TestEveryFormOutlivesItsSignIn(t *testing.T) {
 	longtest.Only(t)
 	b := requireBrowser(t)
 	s := startDemo(t, harness.DemoOptions{})
@@ -216,7 +216,7 @@ func TestEveryFormOutlivesItsSession(t *testing.T) {
 		p.signIn(s.account(t, role))
 		forms := 0
 		must(t, tour.Walk(p.Page, p.base, func(tour.Page) error {
-			forms += p.submitFormsWithoutSession()
+			forms += p.submitFormsWithoutSignIn()
 			return nil
 		}, tour.Home()))
 
@@ -227,9 +227,9 @@ func TestEveryFormOutlivesItsSession(t *testing.T) {
 	}
 }
 
-// submitFormsWithoutSession checks that each form of the page opens the dialog and keeps its values. It returns the
+// submitFormsWithoutSignIn checks that each form of the page opens the dialog and keeps its values. It returns the
 // number of forms.
-func (p *tab) submitFormsWithoutSession() int {
+func (p *tab) submitFormsWithoutSignIn() int {
 	p.t.Helper()
 	if value[bool](p, "!document.body.dataset.viewer") { // Such a page needs no session.
 		return 0
@@ -239,7 +239,7 @@ func (p *tab) submitFormsWithoutSession() int {
 		return 0
 	}
 
-	restore := p.expireSession()
+	restore := p.expireSignIn()
 	for i, action := range actions {
 		form := fmt.Sprintf("edited[%d]", i)
 		before := value[string](p, "valuesOf("+form+")")
@@ -256,7 +256,7 @@ func (p *tab) submitFormsWithoutSession() int {
 	return len(actions)
 }
 
-func (s sessionSchool) cutOffMovesUntilItIsTyped(t *testing.T) {
+func (s signInSchool) cutOffMovesUntilItIsTyped(t *testing.T) {
 	p, _ := s.openAsAdmin(t, "/admin/schedule")
 	p.await(`!document.querySelector("[name=shown]")`) // The JavaScript has taken over.
 	retype := func(field, text string) {

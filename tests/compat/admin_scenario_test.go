@@ -17,9 +17,9 @@ func (w *writer) apiTokens() {
 	}
 	send(put("Dari skrip", "skrip@sekolah.example", attendance.Student, true),
 		attendance.DoneStatus, attendance.NoReason)
-	send(create, attendance.RejectedStatus, attendance.NeedsSession)
+	send(create, attendance.RejectedStatus, attendance.NeedsSignIn)
 
-	w.mustDo(admin, "", attendance.BumpSessionEpoch{UserID: admin.ID})
+	w.mustDo(admin, "", attendance.BumpSignInEpoch{UserID: admin.ID})
 	send(attendance.Audit{Action: "backup.taken"}, attendance.RejectedStatus, attendance.RevokedToken)
 	send(attendance.CheckIn{UserID: 3, Kind: attendance.Out}, attendance.AcceptedStatus, attendance.NoReason)
 }
@@ -27,7 +27,7 @@ func (w *writer) apiTokens() {
 // senders covers a command with a session, both refusals, which leave the key unused, and a retry after the end.
 func (w *writer) senders() {
 	id := w.mustDo(admin, "", put("Wakil", "wakil@sekolah.example", attendance.Admin, true)).ID
-	by := attendance.Sender{Role: attendance.Admin, Session: 14, Global: w.meta().SessionEpoch}
+	by := attendance.Sender{Role: attendance.Admin, SignIn: 14, Global: w.meta().SignInEpoch}
 	send := func(key string, status attendance.Status, reason attendance.Reason) {
 		w.now += minute
 		body := attendance.Audit{Action: "backup.taken"}
@@ -35,14 +35,14 @@ func (w *writer) senders() {
 		w.expect(body, out, status, reason)
 	}
 	by.Secret = 1 // the state has none
-	send("first", attendance.RejectedStatus, attendance.SessionEnded)
+	send("first", attendance.RejectedStatus, attendance.SignInEnded)
 	by.Secret = 0
 	send("first", attendance.DoneStatus, attendance.NoReason)
 
 	w.mustDo(admin, "", attendance.PutUser{UserID: id, Role: attendance.Teacher})
 	send("second", attendance.RejectedStatus, attendance.RoleChanged)
 	w.mustDo(admin, "", attendance.DeactivateUser{UserID: id})
-	send("second", attendance.RejectedStatus, attendance.SessionEnded)
+	send("second", attendance.RejectedStatus, attendance.SignInEnded)
 	send("first", attendance.DoneStatus, attendance.NoReason)
 }
 

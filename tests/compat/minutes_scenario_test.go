@@ -6,8 +6,8 @@ import "github.com/hadir-school/hadir/attendance"
 func (w *writer) closedMinutes() {
 	today, _ := berlin.Day(w.now)
 	month := today.Month().Until.Month().Until.Month()
-	days := make([]attendance.Letters, month.Len())
-	days[0] = attendance.Letters{attendance.Late}
+	days := make([]attendance.DayCodes, month.Len())
+	days[0] = attendance.DayCodes{attendance.Late}
 	x := attendance.Closing{
 		GroupID: 1, Month: month.Since, Revision: 1, Name: "Guru", Lines: []attendance.Line{{UserID: 3, Days: days}},
 		Edition: attendance.RollHoursEdition,
@@ -26,7 +26,7 @@ func (w *writer) largeClosing() {
 	x := attendance.Closing{GroupID: group, Month: month.Since, Revision: 1, Name: "Yayasan"}
 	for range 101 {
 		user := w.mustDo(admin, "", attendance.PutUser{Name: "Guru", Role: attendance.Teacher, Active: new(true)}).ID
-		x.Lines = append(x.Lines, attendance.Line{UserID: user, Days: make([]attendance.Letters, month.Len())})
+		x.Lines = append(x.Lines, attendance.Line{UserID: user, Days: make([]attendance.DayCodes, month.Len())})
 	}
 	w.mustDo(admin, "large-closing", attendance.PutFact{Content: x})
 	w.mustReject(admin, "", attendance.PutFact{Content: x}, attendance.FactChanged)

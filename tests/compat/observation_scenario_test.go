@@ -57,7 +57,7 @@ func (w *writer) observations() {
 	w.observed(pupils[1], day, 1)
 
 	x := attendance.Closing{GroupID: class, Month: day.Month().Since, Revision: 1, Name: "Amatan"}
-	x.Lines = []attendance.Line{{UserID: pupils[0], Days: make([]attendance.Letters, day.Month().Len())}}
+	x.Lines = []attendance.Line{{UserID: pupils[0], Days: make([]attendance.DayCodes, day.Month().Len())}}
 	w.mustDo(admin, "", attendance.PutFact{Content: x})
 	l.Observations.Deleted = w.observed(pupils[0], day, 1)
 	l.Observations.Added = []attendance.Observation{tick, tick}
@@ -78,7 +78,7 @@ func (w *writer) delayedForms() {
 	roll := attendance.PutRoll{Request: [32]byte{2}, Seq: w.meta().Seq, Call: call, Reason: "Cek kelas"}
 	o.Saw, o.Yields = attendance.Present, attendance.YieldsToAll|attendance.Blind
 	roll.Observations.Added = []attendance.Observation{o}
-	roll.Letters = []attendance.RollLetter{{UserID: pupil, Corrected: attendance.Late}}
+	roll.Codes = []attendance.RollCode{{UserID: pupil, Corrected: attendance.Late}}
 	w.mustDo(admin, "delayed", roll)
 
 	l := attendance.Lesson{HasPeriods: true, First: 1, Last: 1, Title: "IPA", State: attendance.LessonHeld}

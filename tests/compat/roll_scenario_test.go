@@ -15,13 +15,13 @@ func (w *writer) rolls() {
 	call := attendance.RollCall{GroupID: class, Day: attendance.UTCDay(w.now) - 1, Session: 1, Afterwards: true}
 	call.Missing, call.ByName = pupils[1:], true
 	roll := attendance.PutRoll{Request: [32]byte{1}, Seq: w.meta().Seq, Call: call, Reason: "Cek kelas"}
-	roll.Letters = []attendance.RollLetter{
+	roll.Codes = []attendance.RollCode{
 		{UserID: pupils[0], Corrected: attendance.Present}, {UserID: pupils[1], Note: attendance.Sick},
 	}
 	w.mustDo(admin, "roll", roll)
 
 	roll.Request[0]++
-	roll.Letters = []attendance.RollLetter{{UserID: pupils[0], Clears: true}}
+	roll.Codes = []attendance.RollCode{{UserID: pupils[0], Clears: true}}
 	w.mustReject(admin, "mended", roll, attendance.FactChanged)
 	roll.Seq = w.meta().Seq
 	w.mustDo(admin, "mended", roll)

@@ -150,7 +150,7 @@ func scenario(t *testing.T, m *fsm.Machine) []fsm.Entry {
 	for _, part := range []func(){
 		w.clock, w.retention, w.autumn, w.newYear, w.accounts, w.deletions, w.schoolDay, w.desks, w.closings,
 		w.cards, w.machines, w.places, w.phones, w.claims, w.wrongClock, w.shifts, w.breaks, w.spans, w.longDuty,
-		w.rolls, w.replacedSecrets, w.unknownLetters, w.bulletins, w.noticesByHand, w.outside, w.lessons,
+		w.rolls, w.replacedSecrets, w.unknownCodes, w.bulletins, w.noticesByHand, w.outside, w.lessons,
 		w.closedMinutes, w.nonTeaching, w.nicknames, w.observations, w.staffPause, w.stretches, w.doubtfulReceipts,
 		w.delayedForms, w.earlierTotals, w.secondClass, w.largeClosing, w.bothLists, w.unmentioned, w.oldClock,
 		w.actingTeacher, w.apiTokens, w.senders, w.items, w.lists, w.directions, w.hours, w.printedCards, w.leave,
@@ -193,9 +193,9 @@ func (w *writer) people() {
 
 	w.mustDo(user(4), "pw", attendance.SetPassword{UserID: 4, PasswordHash: "$argon2id$v=19$m=19456,t=2,p=1$c2FsdA$cHc"})
 	w.mustReject(admin, "", attendance.SetPassword{UserID: 99, PasswordHash: "x"}, attendance.UnknownUser)
-	w.mustDo(system, "", attendance.BumpSessionEpoch{})
-	w.mustDo(admin, "", attendance.BumpSessionEpoch{UserID: 4})
-	w.mustReject(admin, "", attendance.BumpSessionEpoch{UserID: 99}, attendance.UnknownUser)
+	w.mustDo(system, "", attendance.BumpSignInEpoch{})
+	w.mustDo(admin, "", attendance.BumpSignInEpoch{UserID: 4})
+	w.mustReject(admin, "", attendance.BumpSignInEpoch{UserID: 99}, attendance.UnknownUser)
 
 	// A retry gets the first outcome. The same key with another command is refused.
 	if out := w.mustDo(admin, "u4", put("王小明", "wang@sekolah.example", attendance.Student, true)); !out.Replayed || out.ID != 4 {
@@ -224,13 +224,13 @@ func (w *writer) housekeeping() {
 	w.mustDo(system, "", attendance.RotateSecret{Name: "secret.b", Value: make([]byte, 64), DropPrevious: true})
 
 	for i := range attendance.MaxTargets {
-		w.mustDo(system, "", attendance.ExportMark{Target: fmt.Sprint("target ", i), Seq: uint64(i)})
+		w.mustDo(system, "", attendance.PutWatermark{Target: fmt.Sprint("target ", i), Seq: uint64(i)})
 	}
-	w.mustReject(system, "", attendance.ExportMark{Target: "one more", Seq: 1}, attendance.TooMany)
-	w.mustReject(system, "", attendance.ExportMark{Target: "target 3", Seq: 1 << 40}, attendance.UnknownSeq)
-	w.mustDo(system, "", attendance.ExportMark{Target: "target 9", Seq: 2}) // a mark may become lower
+	w.mustReject(system, "", attendance.PutWatermark{Target: "one more", Seq: 1}, attendance.TooMany)
+	w.mustReject(system, "", attendance.PutWatermark{Target: "target 3", Seq: 1 << 40}, attendance.UnknownSeq)
+	w.mustDo(system, "", attendance.PutWatermark{Target: "target 9", Seq: 2}) // a mark may become lower
 	for i := 2; i < attendance.MaxTargets; i++ {
-		w.mustDo(system, "", attendance.ExportMark{Target: fmt.Sprint("target ", i), Retired: true})
+		w.mustDo(system, "", attendance.PutWatermark{Target: fmt.Sprint("target ", i), Retired: true})
 	}
 }
 
@@ -456,8 +456,8 @@ func (w *writer) retention() {
 	w.mustReject(system, "", attendance.Prune{Floor: limit() + 1}, attendance.TooRecent)
 	w.mustReject(system, "", attendance.Prune{Floor: limit() - 2*day + 1, ThroughSeq: 5}, attendance.TooRecent)
 	w.mustReject(system, "", attendance.Prune{Floor: limit() - 2*day, ThroughSeq: 5}, attendance.NotExported)
-	w.mustDo(system, "", attendance.ExportMark{Target: "target 0", Retired: true})
-	w.mustDo(system, "", attendance.ExportMark{Target: "target 1", Seq: 70})
+	w.mustDo(system, "", attendance.PutWatermark{Target: "target 0", Retired: true})
+	w.mustDo(system, "", attendance.PutWatermark{Target: "target 1", Seq: 70})
 	w.mustReject(system, "", attendance.Prune{Floor: limit() - 2*day, ThroughSeq: 51}, attendance.NotExported)
 	w.mustReject(system, "", attendance.Prune{Floor: limit() - 2*day, ThroughSeq: 1 << 40}, attendance.UnknownSeq)
 	w.mustDo(system, "", attendance.Prune{Floor: limit() - 2*day, ThroughSeq: 50})
@@ -475,7 +475,7 @@ func (w *writer) autumn() {
 	w.term++
 	w.now = fallBack - 2*minute
 	m := w.meta()
-	w.mustDo(system, "", attendance.ExportMark{Target: "target 1", Seq: m.Seq})
+	w.mustDo(system, "", attendance.PutWatermark{Target: "target 1", Seq: m.Seq})
 	w.mustDo(system, "", attendance.Prune{Floor: w.now - 10*day, ThroughSeq: m.Seq - 40})
 	// Summer time ends: 02:00 to 03:00 happens twice on one day.
 	for i := range 6 {
@@ -537,9 +537,9 @@ func (w *writer) accounts() {
 		UserID: 3, Epoch: 99, Global: 99, Issued: w.now, Expires: w.now + day, Device: "Chrome, Android",
 	}
 	for s.ID = range 2 {
-		w.mustDo(system, "", attendance.ListSession(s))
+		w.mustDo(system, "", attendance.ListSignIn(s))
 	}
-	w.mustDo(admin, "sign out", attendance.EndSession(s))
+	w.mustDo(admin, "sign out", attendance.EndSignIn(s))
 }
 
 // deletions covers a finished erasure, the deletion of school years, and an erasure that has only begun.
@@ -623,8 +623,9 @@ func (w *writer) desks() {
 // closings covers the revisions of a month.
 func (w *writer) closings() {
 	today, _ := berlin.Day(w.now)
-	days := make([]attendance.Letters, today.Month().Len())
-	days[0], days[1] = attendance.Letters{attendance.NoSchool}, attendance.Letters{attendance.Present, attendance.Absent}
+	days := make([]attendance.DayCodes, today.Month().Len())
+	days[0] = attendance.DayCodes{attendance.NoSchool}
+	days[1] = attendance.DayCodes{attendance.Present, attendance.Absent}
 	x := attendance.Closing{
 		GroupID: 1, Month: today.Month().Since, Revision: 1, Name: "X-1", Lines: []attendance.Line{{UserID: 3, Days: days}},
 	}
@@ -634,12 +635,12 @@ func (w *writer) closings() {
 	w.mustDo(admin, "", attendance.PutFact{Content: x})
 }
 
-// unknownLetters covers a revision with a session that is not taken.
-func (w *writer) unknownLetters() {
+// unknownCodes covers a revision with a session that is not taken.
+func (w *writer) unknownCodes() {
 	today, _ := berlin.Day(w.now)
 	month := today.Month().Until.Month()
-	days := make([]attendance.Letters, month.Len())
-	days[0] = attendance.Letters{attendance.Absent, attendance.Unknown}
+	days := make([]attendance.DayCodes, month.Len())
+	days[0] = attendance.DayCodes{attendance.Absent, attendance.Unknown}
 	lines := []attendance.Line{{UserID: 3, Days: days}}
 	x := attendance.Closing{GroupID: 1, Month: month.Since, Revision: 1, Name: "X-1", Lines: lines}
 	w.mustDo(admin, "", attendance.PutFact{Content: x})
@@ -742,7 +743,7 @@ func (w *writer) phones() {
 		b.Kind = attendance.In
 		w.propose(user(b.UserID), "", b, attendance.AcceptedStatus, attendance.NoReason)
 	}
-	w.mustDo(admin, "", attendance.BumpSessionEpoch{UserID: friend})
+	w.mustDo(admin, "", attendance.BumpSignInEpoch{UserID: friend})
 }
 
 // claims covers each rejection of a claim, a second session, and each way in which a second claim is kept.

@@ -20,7 +20,7 @@ func (w *writer) stretches() {
 	today, _ := attendance.DefaultParams().Zone.Day(w.now)
 	call := attendance.RollCall{GroupID: class, Day: today, Session: 1, Missing: []uint64{pupil}, IsObserved: true}
 	roll := attendance.PutRoll{Seq: w.meta().Seq, Call: call, Reason: "roll call"}
-	roll.Letters = []attendance.RollLetter{{UserID: pupil, Note: attendance.Sick}}
+	roll.Codes = []attendance.RollCode{{UserID: pupil, Note: attendance.Sick}}
 	w.mustDo(admin, "stood-still", roll)
 
 	step := attendance.ClockRun{First: w.meta().Seq + 1, Began: w.now + day, After: w.now}
@@ -30,9 +30,9 @@ func (w *writer) stretches() {
 	card := attendance.CheckIn{UserID: pupil, Kind: attendance.In, ClientTime: step.After, Offline: true}
 	w.propose(device(gate), "old-clock", card, attendance.AcceptedStatus, attendance.NoReason)
 
-	shift := attendance.ClockRuns{start, step}.Offer(0, day)
-	shift.State = attendance.ShiftRunning
-	w.mustDo(admin, "", attendance.PutShift{Shift: shift})
+	correction := attendance.ClockRuns{start, step}.Offer(0, day)
+	correction.State = attendance.TimeCorrectionRunning
+	w.mustDo(admin, "", attendance.PutTimeCorrection{TimeCorrection: correction})
 }
 
 // oldClock covers a fast clock that is set further ahead, and the time correction of a card that was dated by the old
@@ -47,9 +47,9 @@ func (w *writer) oldClock() {
 	card := attendance.CheckIn{UserID: pupil, Kind: attendance.In, ClientTime: step.After}
 	card.Offline, card.ClaimTrusted = true, true
 	seq := w.propose(device(gate), "before-the-step", card, attendance.AcceptedStatus, attendance.NoReason).Seq
-	shift := attendance.Shift{First: seq, Last: seq, By: -hour, State: attendance.ShiftRunning}
-	shift.From, shift.Until = step.After, step.After+1
-	w.mustDo(admin, "", attendance.PutShift{Shift: shift})
+	correction := attendance.TimeCorrection{First: seq, Last: seq, By: -hour, State: attendance.TimeCorrectionRunning}
+	correction.From, correction.Until = step.After, step.After+1
+	w.mustDo(admin, "", attendance.PutTimeCorrection{TimeCorrection: correction})
 }
 
 // dailyClass creates a class that has school every day from today on.
@@ -76,13 +76,13 @@ func (w *writer) bothLists() {
 	call := attendance.RollCall{GroupID: class, Day: today, Session: 1, Missing: []uint64{pupil}, IsObserved: true}
 	w.mustDo(admin, "missing", attendance.PutRoll{Seq: w.meta().Seq, Call: call, Reason: "roll call"})
 
-	shift := attendance.Shift{First: w.meta().Seq + 1, By: day, State: attendance.ShiftRunning}
+	correction := attendance.TimeCorrection{First: w.meta().Seq + 1, By: day, State: attendance.TimeCorrectionRunning}
 	call.Present = []uint64{pupil}
 	w.mustDo(admin, "both-lists", attendance.PutRoll{Seq: w.meta().Seq, Call: call, Reason: "roll call"})
-	shift.Last, shift.Span = w.meta().Seq, attendance.Span{From: w.meta().Clock, Until: w.meta().Clock + 1}
+	correction.Last, correction.Span = w.meta().Seq, attendance.Span{From: w.meta().Clock, Until: w.meta().Clock + 1}
 
 	w.now += day
-	w.mustDo(admin, "", attendance.PutShift{Shift: shift})
+	w.mustDo(admin, "", attendance.PutTimeCorrection{TimeCorrection: correction})
 }
 
 // unmentioned covers a roll call and a lesson whose second saves are about one of two pupils, and a time correction
@@ -110,17 +110,17 @@ func (w *writer) unmentioned() {
 	l.Missing = pupils
 	first := w.mustDo(admin, "", attendance.PutFact{Content: l})
 
-	shift := attendance.Shift{First: w.meta().Seq + 1, By: day, State: attendance.ShiftRunning}
-	shift.From = w.meta().Clock
+	correction := attendance.TimeCorrection{First: w.meta().Seq + 1, By: day, State: attendance.TimeCorrectionRunning}
+	correction.From = w.meta().Clock
 	call.Present, call.Missing = pupils[:1], pupils[1:]
 	l.Present, l.Missing = pupils[:1], pupils[1:]
 	call.Unmentioned, l.Unmentioned = pupils[1:], pupils[1:]
 	w.mustDo(admin, "part", attendance.PutRoll{Seq: w.meta().Seq, Call: call, Reason: "roll call"})
 	w.mustDo(admin, "one-list", attendance.PutFact{ID: first.ID, Seq: first.Seq, Content: l})
-	shift.Last, shift.Until = w.meta().Seq, w.meta().Clock+1
+	correction.Last, correction.Until = w.meta().Seq, w.meta().Clock+1
 
 	w.now += day
-	w.mustDo(admin, "", attendance.PutShift{Shift: shift})
+	w.mustDo(admin, "", attendance.PutTimeCorrection{TimeCorrection: correction})
 }
 
 // shifts covers a clock that is a month ahead: a planned move that returns to its day, a change of that day, a record,
@@ -133,7 +133,7 @@ func (w *writer) shifts() {
 	w.mustDo(admin, "", attendance.Join{GroupID: class, Users: []uint64{pupil}, DayRange: planned.Onwards()})
 
 	w.now += 30 * day
-	s := attendance.Shift{First: w.meta().Seq + 1, Span: attendance.Span{From: w.now}, By: -30 * day}
+	s := attendance.TimeCorrection{First: w.meta().Seq + 1, Span: attendance.Span{From: w.now}, By: -30 * day}
 	w.mustDo(admin, "wrong-day", attendance.PutGroup{GroupID: class, AddMembers: []uint64{3}})
 	arrival := attendance.CheckIn{UserID: pupil, Kind: attendance.In}
 	w.propose(user(pupil), "wrong-1", arrival, attendance.AcceptedStatus, attendance.NoReason)
@@ -145,10 +145,12 @@ func (w *writer) shifts() {
 
 	w.now += s.By
 	w.mustDo(system, "", attendance.SetClock{Clock: w.now})
-	for _, s.State = range []attendance.ShiftState{attendance.ShiftOffered, attendance.ShiftRunning} {
-		w.mustDo(admin, "", attendance.PutShift{Shift: s})
+	for _, s.State = range []attendance.TimeCorrectionState{
+		attendance.TimeCorrectionOffered, attendance.TimeCorrectionRunning,
+	} {
+		w.mustDo(admin, "", attendance.PutTimeCorrection{TimeCorrection: s})
 	}
-	s.State = attendance.ShiftOffered // This proposed correction stays open.
-	w.mustDo(system, "", attendance.PutShift{Shift: s})
+	s.State = attendance.TimeCorrectionOffered // This proposed correction stays open.
+	w.mustDo(system, "", attendance.PutTimeCorrection{TimeCorrection: s})
 	w.propose(user(pupil), "right", arrival, attendance.AcceptedStatus, attendance.NoReason)
 }

@@ -146,7 +146,7 @@ func factRows() (rows [][]string) {
 			route = "`/" + k.Collection + "`"
 		}
 		decides := "no"
-		if k.Of.ChangesLetters() {
+		if k.Of.ChangesCodes() {
 			decides = "yes"
 		}
 		rows = append(rows, []string{"`" + k.Of.String() + "`", route, decides})

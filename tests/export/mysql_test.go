@@ -31,7 +31,9 @@ func TestEveryEventIsInMySQL(t *testing.T) {
 		AND (engine <> 'InnoDB' OR table_collation NOT LIKE 'utf8mb4%') AND table_name <> 'hadir_schema'`, name); n != 0 {
 		t.Errorf("%d tables are not InnoDB in utf8mb4", n)
 	}
-	r.waitFor("the mark", func(s report.Status) bool { return s.Mark > 0 && s.Mark <= s.Watermark })
+	r.waitFor("the mark", func(s report.Status) bool {
+		return s.StoredWatermark > 0 && s.StoredWatermark <= s.Watermark
+	})
 }
 
 func TestVerifyFindsDifferences(t *testing.T) {

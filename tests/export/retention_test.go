@@ -141,7 +141,7 @@ func TestRetentionReachesTheExport(t *testing.T) {
 			_, err := school.Do(attendance.SetParams{Params: params})
 			must(t, errors.Join(err, school.AddEvents(600)))
 			r.waitForAll()
-			_, err = school.Do(attendance.ExportMark{Target: r.target.Name, Seq: school.Seq()})
+			_, err = school.Do(attendance.PutWatermark{Target: r.target.Name, Seq: school.Seq()})
 			must(t, err)
 			for range 3 { // notice, rejection of reviews, deletion
 				_, err := school.Do(slices.Repeat([]attendance.Body{attendance.Prune{}}, 10)...)

@@ -24,8 +24,8 @@ func (w *world) isValid(token any) bool {
 	return w.do(0, "GET", "/api/v1/session", "", "Authorization", fmt.Sprint("Bearer ", token)).StatusCode == http.StatusOK
 }
 
-// awaitSessions waits until an administrator sees n sessions of Ani, and returns them.
-func (w *world) awaitSessions(t *testing.T, n int) (items []any) {
+// awaitSignIns waits until an administrator sees n sessions of Ani, and returns them.
+func (w *world) awaitSignIns(t *testing.T, n int) (items []any) {
 	t.Helper()
 	await(t, fmt.Sprint(n, " sessions"), func() bool {
 		items, _ = w.get(adminID, "/api/v1/users/3/sessions").doc["items"].([]any)
@@ -34,14 +34,14 @@ func (w *world) awaitSessions(t *testing.T, n int) (items []any) {
 	return items
 }
 
-func TestListedSessionIsEndedAlone(t *testing.T) {
+func TestListedSignInIsEndedAlone(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.node.set(func(n *fakeNode) { n.listSessions = true })
+	w.node.set(func(n *fakeNode) { n.listSignIns = true })
 	own := w.tokenOf(aniID)
 	w.clock.Advance(time.Minute)
 	phone := w.signIn(emails[aniID], testPassword, "User-Agent", phoneAgent).doc["token"]
-	id := fmt.Sprint(w.awaitSessions(t, 2)[0].(map[string]any)["id"])
+	id := fmt.Sprint(w.awaitSignIns(t, 2)[0].(map[string]any)["id"])
 	w.wantPage(w.get(aniID, "/account?lang=en"), http.StatusOK, "This device", "Chrome, Android", `value="`+id+`"`)
 	w.want(w.do(budiID, "DELETE", "/api/v1/users/4/sessions/"+id, ""), http.StatusNotFound, "not_found")
 	w.want(w.do(aniID, "DELETE", "/api/v1/users/3/sessions/phone", ""), http.StatusNotFound, "not_found")
@@ -52,16 +52,16 @@ func TestListedSessionIsEndedAlone(t *testing.T) {
 	if w.isValid(phone) || !w.isValid(own) {
 		t.Errorf("valid: the ended session %v, the other one %v", w.isValid(phone), w.isValid(own))
 	}
-	w.awaitSessions(t, 1)
+	w.awaitSignIns(t, 1)
 	w.wantPage(w.get(adminID, "/api/v1/logs"), http.StatusOK, "user.signed_out", id)
 	w.postForm(aniID, "/sign-out/everywhere", "")
-	w.awaitSessions(t, 0)
+	w.awaitSignIns(t, 0)
 }
 
 func TestSignInAndOutWithoutAQuorumAreReplicatedLater(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.node.set(func(n *fakeNode) { n.listSessions, n.proposeErr = true, cluster.ErrNoLeader })
+	w.node.set(func(n *fakeNode) { n.listSignIns, n.proposeErr = true, cluster.ErrNoLeader })
 	w.wantPage(w.get(aniID, "/api/v1/users/3/sessions"), http.StatusOK, `"current":true`)
 	w.want(w.do(aniID, "DELETE", "/api/v1/session", ""), http.StatusServiceUnavailable, "no_leader")
 	if r := w.postForm(budiID, "/sign-out", ""); r.StatusCode != http.StatusSeeOther || r.Cookies()[0].MaxAge >= 0 {
@@ -69,10 +69,10 @@ func TestSignInAndOutWithoutAQuorumAreReplicatedLater(t *testing.T) {
 	}
 	w.node.set(func(n *fakeNode) { n.proposeErr = nil })
 	await(t, "the end of the session", func() bool { return !w.isValid(w.tokenOf(budiID)) })
-	w.awaitSessions(t, 1)
+	w.awaitSignIns(t, 1)
 }
 
-func TestThiefOfASessionCannotBlockItsEnd(t *testing.T) {
+func TestThiefOfASignInCannotBlockItsEnd(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
@@ -92,19 +92,19 @@ func TestSignInsOfOneUserCannotFillTheLog(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
-	w.node.set(func(n *fakeNode) { n.listSessions = true })
+	w.node.set(func(n *fakeNode) { n.listSignIns = true })
 	w.tokenOf(adminID)
 	for range 100 {
 		w.want(w.signIn(emails[budiID], testPassword), http.StatusOK, "")
 	}
 	w.tokenOf(aniID)
-	w.awaitSessions(t, 1) // the session queue keeps its order
+	w.awaitSignIns(t, 1) // the session queue keeps its order
 	if n := w.node.proposals(); n != 1+20+1 {
 		t.Errorf("%d proposals", n)
 	}
 }
 
-func TestSessionsOfAdministratorsLastTwelveHours(t *testing.T) {
+func TestSignInsOfAdministratorsLastTwelveHours(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.clock.Freeze()
@@ -121,7 +121,7 @@ func TestSessionsOfAdministratorsLastTwelveHours(t *testing.T) {
 	}
 }
 
-func TestEndingAllSessionsMakesAStolenSecretUseless(t *testing.T) {
+func TestEndingAllSignInsMakesAStolenSecretUseless(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	forged := signToken(bytes.Repeat([]byte{7}, 32), adminID, 99, 99, w.clock.Now().Add(time.Hour))

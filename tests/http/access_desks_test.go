@@ -256,7 +256,7 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 		s.form(teacherID, "/groups/1/roll-call", "was.5=&why.5=away&"+anisAway+monday+"&key="+key1, http.StatusSeeOther)
 	}
 	s.checkInAt("07:30", citraID, "in")
-	if got := s.letters("group_id=1"); got != "present not_in_class, present, late 30" {
+	if got := s.dayMarks("group_id=1"); got != "present not_in_class, present, late 30" {
 		t.Errorf("letters: %s", got)
 	}
 	s.wantRows(adminID, "/desk", "late-5: Citra X-1 · Late by 30 min, 07:30 · gate T Slip",
@@ -290,7 +290,7 @@ func TestFrontDeskDecidesOnlyTodayOfARequest(t *testing.T) {
 
 	path, body := s.buttonOf(s.page(teacherID, "/desk"), "approved")
 	s.form(teacherID, path, body, http.StatusSeeOther)
-	s.wantLetters(citraID, monday, "sick")
+	s.wantDayMarks(citraID, monday, "sick")
 	s.wantWords(adminID, "/reviews", "Citra · X-2 · Sick leave Tuesday, 24 November 2026 Approve")
 }
 

@@ -66,7 +66,7 @@ func TestMoreNamesOrCookiesGiveNoMoreGuesses(t *testing.T) {
 	forged := []string{"Cookie", "hadir_browser=" + w.tokenOf(aniID)}
 	_, cookie, _ := strings.Cut(old[1], "=")
 	w.want(w.do(0, "GET", "/api/v1/session", "", "Authorization", "Bearer "+cookie), http.StatusUnauthorized, "")
-	w.node.setUp(t, attendance.BumpSessionEpoch{UserID: aniID})
+	w.node.setUp(t, attendance.BumpSignInEpoch{UserID: aniID})
 	for name, checked := range map[string]int{
 		"names and a forged cookie":    w.guesses(8, ani) + w.guesses(8, "77") + w.guesses(8, ani, forged...),
 		"spellings of an unknown name": w.guesses(8, "x@y") + w.guesses(8, "X@y"),

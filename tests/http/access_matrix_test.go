@@ -689,14 +689,14 @@ func newMatrix(t *testing.T) *matrix {
 	w := newWorld(t, withJob, withOwnHTTPS)
 	m := &matrix{world: w, record: make(map[int]string), key: make(map[int]string), at: make(map[int]string)}
 	// Sign tokens here: a sign-in hashes a password, and many cells need a new world.
-	var sessions []attendance.Body
+	var signIns []attendance.Body
 	for user := range emails {
-		sessions = append(sessions, attendance.ListSession{
+		signIns = append(signIns, attendance.ListSignIn{
 			UserID: uint64(user), ID: 1, Issued: attendance.DayMillis, Expires: attendance.MaxMillis,
 		})
 		m.token[user] = signToken(bytes.Repeat([]byte{7}, 32), uint64(user), 0, 0, m.clock.Now().Add(time.Hour))
 	}
-	m.node.setUpAll(t, sessions...)
+	m.node.setUpAll(t, signIns...)
 	for _, user := range []int{deviceID, groupDeviceID} {
 		m.token[user] = fmt.Sprint("hd1.", user)
 		hash := sha256.Sum256([]byte(m.token[user]))

@@ -40,19 +40,19 @@ var revocations = map[string]revocation{
 	"deactivated":  {always(attendance.DeactivateUser{UserID: adminID}), http.StatusUnauthorized},
 	"another role": {always(attendance.PutUser{UserID: adminID, Role: attendance.Teacher}), http.StatusForbidden},
 	"new password": {always(attendance.SetPassword{UserID: adminID, PasswordHash: "x"}), http.StatusUnauthorized},
-	"own sessions": {always(attendance.BumpSessionEpoch{UserID: adminID}), http.StatusUnauthorized},
-	"all sessions": {always(attendance.BumpSessionEpoch{}), http.StatusUnauthorized},
+	"own sessions": {always(attendance.BumpSignInEpoch{UserID: adminID}), http.StatusUnauthorized},
+	"all sessions": {always(attendance.BumpSignInEpoch{}), http.StatusUnauthorized},
 	"new secret": {
 		always(attendance.RotateSecret{Name: access.SecretName, Value: make([]byte, 32), DropPrevious: true}),
 		http.StatusUnauthorized,
 	},
-	"one session": {endOfSession, http.StatusUnauthorized},
+	"one session": {endOfSignIn, http.StatusUnauthorized},
 }
 
-// endOfSession returns the command that ends the administrator's session.
-func endOfSession(w *world) attendance.Body {
+// endOfSignIn returns the command that ends the administrator's session.
+func endOfSignIn(w *world) attendance.Body {
 	var list struct{ Items []struct{ ID string } }
-	end := attendance.EndSession{UserID: adminID, Expires: attendance.MaxMillis}
+	end := attendance.EndSignIn{UserID: adminID, Expires: attendance.MaxMillis}
 	if err := json.Unmarshal(w.get(adminID, "/api/v1/users/1/sessions").body, &list); err != nil {
 		w.t.Fatal(err)
 	}
@@ -118,7 +118,7 @@ func TestRevokedCallerPerformsNoActionThroughANodeThatIsBehind(t *testing.T) {
 			used := w.do(adminID, "POST", "/api/v1/queue/retry", `{"all":true}`, "Idempotency-Key", key1)
 			w.want(used, http.StatusOK, "")
 
-			w.decidedElsewhere(attendance.BumpSessionEpoch{UserID: adminID})
+			w.decidedElsewhere(attendance.BumpSignInEpoch{UserID: adminID})
 			method, path, _ := strings.Cut(c.request, " ")
 			header := []string{"Idempotency-Key", c.key}
 			if path == "/restore" {
@@ -161,7 +161,7 @@ func TestImportEndsWithThePermissionsThatStartedIt(t *testing.T) {
 	const file = "name,email,role,class\nDewi,dewi@sekolah.test,student,X-9\n"
 	for name, lost := range revocations {
 		if name == "one session" {
-			continue // see TestImportOutlivesItsSession
+			continue // see TestImportOutlivesItsSignIn
 		}
 		for _, running := range []bool{false, true} {
 			t.Run(fmt.Sprint(name, " running ", running), func(t *testing.T) {
@@ -189,13 +189,13 @@ func TestImportEndsWithThePermissionsThatStartedIt(t *testing.T) {
 	}
 }
 
-func TestImportOutlivesItsSession(t *testing.T) {
+func TestImportOutlivesItsSignIn(t *testing.T) {
 	t.Parallel()
 	const file = "name,email,role\nDewi,dewi@sekolah.test,student\n"
 	w := newImportWorld(t)
 	w.addAdmin()
 	w.want(w.send(file, ""), http.StatusAccepted, "")
-	w.decidedElsewhere(endOfSession(w.world))
+	w.decidedElsewhere(endOfSignIn(w.world))
 	w.want(w.send(file, ""), http.StatusUnauthorized, "unauthenticated") // the ended session starts no other
 
 	if err := w.jobs.work(t.Context()); err != nil {
@@ -222,7 +222,7 @@ func TestCheckInsNeedNoStrongRead(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.addAdmin()
-	w.decidedElsewhere(attendance.BumpSessionEpoch{UserID: aniID})
+	w.decidedElsewhere(attendance.BumpSignInEpoch{UserID: aniID})
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
 	w.node.set(func(n *fakeNode) {
 		if n.lag.strongReads != 0 {
@@ -239,7 +239,7 @@ func TestBundleEndsWithThePermissionsThatAcceptedIt(t *testing.T) {
 	w.wantChange(w.upload, counts{waiting: 1})
 	w.must(adminID, "POST /machines/2/bundle", `{"decision":"accept"}`)
 
-	w.decidedElsewhere(attendance.BumpSessionEpoch{UserID: adminID})
+	w.decidedElsewhere(attendance.BumpSignInEpoch{UserID: adminID})
 	if err := w.jobs.work(t.Context()); !errors.Is(err, jobs.ErrPermanent) {
 		t.Errorf("the job ended with %v", err)
 	}

@@ -158,7 +158,7 @@ func TestSuggestedReplacementFollowsThePupilsOfAFormerTeacher(t *testing.T) {
 }
 
 // An API client written for an earlier release may sign in once, and take its backup much later.
-func TestUnencryptedBackupWorksWithAnOlderSession(t *testing.T) {
+func TestUnencryptedBackupWorksWithAnOlderSignIn(t *testing.T) {
 	t.Parallel()
 	w, _ := withArchive(t)
 	w.want(w.get(adminID, "/api/v1/session"), http.StatusOK, "")

@@ -64,7 +64,7 @@ func TestSignInReturnsOnlyToAPageOfThisSite(t *testing.T) {
 	}
 }
 
-func TestFormWithoutASessionSaysThatNothingWasSaved(t *testing.T) {
+func TestFormWithoutASignInSaysThatNothingWasSaved(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	r := w.do(0, "POST", "/admin/people", "name=Kirana", "Content-Type", formMedia,

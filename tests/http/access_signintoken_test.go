@@ -17,7 +17,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-func TestSession(t *testing.T) {
+func TestSignIn(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	r := w.signIn("ANI@sekolah.test", testPassword)
@@ -121,19 +121,20 @@ func TestInvalidTokensAreRejected(t *testing.T) {
 	try("after two rotations", token, 401)
 
 	for name, end := range map[string]attendance.Body{
-		"password": attendance.SetPassword{UserID: aniID, PasswordHash: "x"}, "own sessions": attendance.BumpSessionEpoch{UserID: aniID},
-		"all sessions": attendance.BumpSessionEpoch{}, "rights": attendance.DeactivateUser{UserID: aniID},
+		"password":     attendance.SetPassword{UserID: aniID, PasswordHash: "x"},
+		"own sessions": attendance.BumpSignInEpoch{UserID: aniID},
+		"all sessions": attendance.BumpSignInEpoch{}, "rights": attendance.DeactivateUser{UserID: aniID},
 	} {
 		var user attendance.User
 		var global uint64
 		if err := w.node.machine.State().View(func(tx *store.ReadTx) (err error) {
-			global = tx.Meta().SessionEpoch
+			global = tx.Meta().SignInEpoch
 			user, err = tx.User(aniID)
 			return err
 		}); err != nil {
 			t.Fatal(err)
 		}
-		token := signToken(bytes.Repeat([]byte{10}, 32), aniID, user.SessionEpoch, global, later)
+		token := signToken(bytes.Repeat([]byte{10}, 32), aniID, user.SignInEpoch, global, later)
 		if user.Active {
 			try("before the end of "+name, token, 200)
 		}
@@ -266,16 +267,16 @@ func TestDailyUserStaysSignedIn(t *testing.T) {
 	}
 }
 
-func TestEndingASessionEndsAllItsTokens(t *testing.T) {
+func TestEndingASignInEndsAllItsTokens(t *testing.T) {
 	t.Parallel()
 	const day = 24 * time.Hour
 	for _, by := range []string{"the old token", "the new token", "an administrator"} {
 		t.Run(by, func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t)
-			w.node.set(func(n *fakeNode) { n.listSessions = true })
+			w.node.set(func(n *fakeNode) { n.listSignIns = true })
 			start, old := w.clock.Now(), w.tokenOf(aniID)
-			w.awaitSessions(t, 1)
+			w.awaitSignIns(t, 1)
 			w.clock.Set(start.Add(16 * day))
 			delete(w.token, adminID)
 			cookies := w.do(0, "GET", "/", "", "Cookie", "hadir_session="+old).Cookies()
@@ -283,7 +284,7 @@ func TestEndingASessionEndsAllItsTokens(t *testing.T) {
 				t.Fatalf("the session is not extended: %v", cookies)
 			}
 			extended := cookies[0].Value
-			listed, _ := w.awaitSessions(t, 1)[0].(map[string]any)
+			listed, _ := w.awaitSignIns(t, 1)[0].(map[string]any)
 
 			path := fmt.Sprint("/api/v1/users/3/sessions/", listed["id"])
 			token := map[string]string{
@@ -298,7 +299,7 @@ func TestEndingASessionEndsAllItsTokens(t *testing.T) {
 			w.clock.Set(start.Add(40 * day))
 			delete(w.token, adminID)
 			w.signIn(emails[aniID], testPassword)
-			w.awaitSessions(t, 1)
+			w.awaitSignIns(t, 1)
 			if w.isValid(extended) {
 				t.Error("the new token is valid again")
 			}

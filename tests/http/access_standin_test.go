@@ -35,7 +35,7 @@ func newSmallSchool(t *testing.T, hasWiderRights bool) school {
 	for _, name := range []string{"Sri", "Bayu", "Lina"} {
 		s.node.setUp(t, attendance.PutUser{Name: name, Role: attendance.Teacher, Active: new(true)})
 	}
-	s.node.setUp(t, settings.WiderRights.Put(hasWiderRights))
+	s.node.setUp(t, settings.WiderPermissions.Put(hasWiderRights))
 	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"principal","first":"2026-11-01","last":"2027-06-30"}`)
 	s.must(adminID, "POST /groups", `{"name":"Guru","kind":"department","members":[2,7,8,9]}`)
 	s.must(adminID, "POST /groups/2/join", `{"users":[9],"as_teachers":true,"since":"2026-11-01"}`)
@@ -258,8 +258,8 @@ func TestPhoneOfAStandInSendsItsRollCallLater(t *testing.T) {
 	if page := s.page(theSubstitute, roll.save()); strings.Contains(page, "Budi") {
 		t.Errorf("the next page names a pupil: %s", wordsOf(page))
 	}
-	s.wantLetters(aniID, jan13, "present")
-	s.wantLetters(budiID, jan13, "sick")
+	s.wantDayMarks(aniID, jan13, "present")
+	s.wantDayMarks(budiID, jan13, "sick")
 
 	s.setClock("2027-01-21", "07:20")
 	s.want(sendFor(jan13), http.StatusForbidden, "")
@@ -335,7 +335,7 @@ func TestPrincipalNamesStandInsWithTheApproval(t *testing.T) {
 		"Lina Present 07:20 · teacher of X-2 Bayu Not seen yet · no class", "Approve and assign")
 
 	second := s.chooseStandIn(path, "user_id=8")
-	s.wantLetters(teacherID, jan13, "sick")
+	s.wantDayMarks(teacherID, jan13, "sick")
 	s.wantRepairs(theSubstitute, ".x", jan12, jan13)
 	s.wantWords(theHeadmistress, second, "Who takes the roll for X-3?", "no class · covering X-1", "Assign")
 	last := s.chooseStandIn(second, "user_id=9")
@@ -348,7 +348,7 @@ func TestPrincipalNamesStandInsWithTheApproval(t *testing.T) {
 
 	s.must(theHeadmistress, "PATCH /notes/1", `{"state":"requested"}`)
 	s.chooseStandIn(path, "alone=true")
-	s.wantLetters(teacherID, jan13, "sick")
+	s.wantDayMarks(teacherID, jan13, "sick")
 	s.wantRepairs(theSubstitute, ".", jan13)
 }
 
@@ -373,7 +373,7 @@ func TestPrincipalNamesAndRemovesAStandInForAMissingTeacher(t *testing.T) {
 	s := newSmallSchool(t, false)
 	s.want(s.get(theHeadmistress, path), http.StatusForbidden, "")
 
-	s.node.setUp(t, settings.WiderRights.Put(true))
+	s.node.setUp(t, settings.WiderPermissions.Put(true))
 	s.form(theHeadmistress, path, "first="+jan13, http.StatusBadRequest)
 	s.chooseStandIn(path, "user_id=8")
 	s.wantRepairs(theSubstitute, ".x", jan12, jan13)

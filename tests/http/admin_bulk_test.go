@@ -123,7 +123,7 @@ func TestPrincipalClosesALargeSchoolInAJob(t *testing.T) {
 	t.Parallel()
 	s := newBulkSchool(t)
 	s.must(adminID, "POST /duties", `{"user_id":2,"kind":"principal","first":"2026-11-01","last":"2027-06-30"}`)
-	s.node.setUp(t, settings.WiderRights.Put(true))
+	s.node.setUp(t, settings.WiderPermissions.Put(true))
 	s.want(s.get(teacherID, runBulk(t, s, teacherID, monthEnd, "open=1")), http.StatusConflict, "")
 	s.wantWords(teacherID, monthEnd, "Close and print all", "!"+texttest.Phrase(t, "monthend.partly", "Closed so far"))
 

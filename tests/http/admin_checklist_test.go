@@ -162,9 +162,9 @@ func TestFirstDayHasItsOwnForm(t *testing.T) {
 
 	// A change of past days is confirmed first.
 	s.form(adminID, path, "counts_from="+lastFriday, http.StatusOK)
-	s.wantLetters(budiID, lastFriday, "no_school")
+	s.wantDayMarks(budiID, lastFriday, "no_school")
 	s.confirm(adminID, path, "always=true")
-	s.wantLetters(budiID, lastFriday, unknown)
+	s.wantDayMarks(budiID, lastFriday, unknown)
 	s.wantWords(adminID, "/admin/params", "First day that counts every day")
 }
 

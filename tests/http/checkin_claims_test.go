@@ -208,7 +208,7 @@ func TestManyReviewsAreDecidedByOneRequestThatMayBeRepeated(t *testing.T) {
 	s.must(adminID, fmt.Sprint("POST /reviews/", budi), `{"decision":"reject"}`)
 	wantParts(t, string(s.must(adminID, "POST /reviews", body, "Idempotency-Key", key1).body), fmt.Sprintf(`"missed":[%v,%v]`, own, budi))
 	s.wantOpen(own)
-	if got := s.letters("group_id=1&date=" + tuesday); got != "present, absent" {
+	if got := s.dayMarks("group_id=1&date=" + tuesday); got != "present, absent" {
 		t.Errorf("letters: %s", got)
 	}
 }

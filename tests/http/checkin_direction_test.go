@@ -64,7 +64,7 @@ func TestKioskFollowsTheScheduleOfTheHolder(t *testing.T) {
 			t.Errorf("%v: %s", step, got)
 		}
 	}
-	if got := s.letters("group_id=1") + ", " + s.letters("group_id=2"); got != "present, present, present" {
+	if got := s.dayMarks("group_id=1") + ", " + s.dayMarks("group_id=2"); got != "present, present, present" {
 		t.Errorf("letters %q", got)
 	}
 
@@ -170,7 +170,7 @@ func TestUnknownBadgeFollowsTheScheduleOfItsLaterHolder(t *testing.T) {
 	w.setClock(monday, "18:00")
 	w.giveCard(aniID, "77")
 	w.setPIN(citraID, "15")
-	if got := w.letters("user_id=3") + ", " + w.letters("user_id=5"); got != "present, present" {
+	if got := w.dayMarks("user_id=3") + ", " + w.dayMarks("user_id=5"); got != "present, present" {
 		t.Errorf("letters %q", got)
 	}
 }

@@ -93,6 +93,6 @@ func TestLostTimeIsUnknownOnEveryPageAndIsAskedFor(t *testing.T) {
 	wantAbsent(t, page, texttest.Phrase(t, "reviews.counts_at", "it counts at"))
 	wantParts(t, string(s.form(adminID, review, "decision=accept", http.StatusBadRequest).body), `id="wrong-timestamp"`)
 	s.form(adminID, review, "decision=accept&timestamp=2026-11-23T06:55", http.StatusSeeOther)
-	wantParts(t, s.letters("user_id=3&date="+monday), "present")
+	wantParts(t, s.dayMarks("user_id=3&date="+monday), "present")
 	wantNoYear()
 }

@@ -19,9 +19,9 @@ func (w *world) freshToken(t *testing.T, user uint64) string {
 	t.Helper()
 	var epoch, global uint64
 	err := w.node.machine.State().View(func(tx *store.ReadTx) error {
-		global = tx.Meta().SessionEpoch
+		global = tx.Meta().SignInEpoch
 		u, err := tx.User(user)
-		epoch = u.SessionEpoch
+		epoch = u.SignInEpoch
 		return err
 	})
 	if err != nil {

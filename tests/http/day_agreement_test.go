@@ -17,7 +17,7 @@ var (
 	pupilNames = map[int]string{aniID: "Ani", budiID: "Budi", citraID: "Citra"}
 	shifts     = []string{usualDay, splitDay, nightHours, `[{"start":"13:00","end":"17:30"}]`}
 
-	letterOnPage = regexp.MustCompile(`class="letter (\w+)"`)
+	codeOnPage   = regexp.MustCompile(`class="letter (\w+)"`)
 	rowOfPupil   = regexp.MustCompile(`(?s)<li id="person-(\d+)" class="row">.*?</li>`)
 	dayOfRow     = regexp.MustCompile(`href="/people/\d+/days/([\d-]+)"`)
 	figureOnPage = regexp.MustCompile(`\?show=(\w+)"[^>]*>\s*(\d+)`)
@@ -113,7 +113,7 @@ func (s school) wantAgreement() {
 	for class := 1; class <= 2; class++ {
 		page, counted := s.page(adminID, fmt.Sprint("/groups/", class)), map[string]int{}
 		for user, row := range rowsOfPupils(page) {
-			letter, day := letterOnPage.FindStringSubmatch(row), dayOfRow.FindStringSubmatch(row)[1]
+			letter, day := codeOnPage.FindStringSubmatch(row), dayOfRow.FindStringSubmatch(row)[1]
 			if letter == nil || letter[1] == "no_school" {
 				continue
 			}
@@ -139,7 +139,7 @@ func (s school) wantDaysToAgree() {
 			want := schoolCodes(s.codes(user, day))
 			cell := regexp.MustCompile(`(?s)<td><a class="\w*" href="[^"]*/days/` + day + `".*?</td>`).FindString(month)
 			var inMonth, inRecap []string
-			for _, letter := range letterOnPage.FindAllStringSubmatch(cell, -1) {
+			for _, letter := range codeOnPage.FindAllStringSubmatch(cell, -1) {
 				inMonth = append(inMonth, letter[1])
 			}
 			for _, sheet := range sheets {

@@ -21,14 +21,14 @@ func TestBatchIsCreatedChangedAndDeletedOnce(t *testing.T) {
 	wantParts(t, string(created.body), `{"id":1,"notes":[{"id":1,`, `"user_id":4`, `"until":"10:00","batch_id":1}]}`)
 	wantParts(t, string(s.must(teacherID, "GET /days?user_id=4", "").body), `"on_leave"`, `"leave_minutes":180`)
 	changed := s.must(teacherID, "PATCH /note-batches/1", change, "Idempotency-Key", key2)
-	s.wantLetters(budiID, monday, "on_duty")
+	s.wantDayMarks(budiID, monday, "on_duty")
 
 	s.must(teacherID, "PATCH /notes/1", `{"state":"withdrawn"}`)
 	rest := string(s.get(teacherID, created.Header.Get("Location")).body)
 	wantParts(t, rest, `"user_id":4`)
 	wantAbsent(t, rest, `"user_id":3`)
 	s.must(teacherID, "DELETE /note-batches/1", "", "Idempotency-Key", key3)
-	s.wantLetters(budiID, monday, "not_yet")
+	s.wantDayMarks(budiID, monday, "not_yet")
 
 	s.must(adminID, "POST /groups/1/join", `{"users":[5],"since":"2026-11-23"}`)
 	before := s.node.proposals()

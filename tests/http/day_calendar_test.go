@@ -82,7 +82,7 @@ func TestPrincipalAndFrontDeskCloseTheSchoolForTodayOnly(t *testing.T) {
 		}
 		s.wantEntries("[Banjir]")
 		s.wantAni(monday, "no_school")
-		s.wantLetters(teacherID, monday, "no_school")
+		s.wantDayMarks(teacherID, monday, "no_school")
 
 		s.press(teacherID, page, "1")
 		s.wantAni(monday, "not_yet")

@@ -85,8 +85,8 @@ func offline(kind, day, clock string) string {
 	return fmt.Sprintf(`{"user_id":3,"type":%q,"offline":true,"client_time":%q}`, kind, local(day, clock))
 }
 
-// letters returns the marks of a query, such as "present/late 20 corrected, absent". It omits two frequent flags.
-func (s school) letters(query string) string {
+// dayMarks returns the marks of a query, such as "present/late 20 corrected, absent". It omits two frequent flags.
+func (s school) dayMarks(query string) string {
 	s.t.Helper()
 	var page struct {
 		Items []struct {
@@ -149,7 +149,7 @@ func (s school) letGateWork() {
 // wantAni checks Ani's attendance codes on a day, which further parameters may follow.
 func (s school) wantAni(day, want string) {
 	s.t.Helper()
-	if got := s.letters("user_id=3&date=" + day); got != want {
+	if got := s.dayMarks("user_id=3&date=" + day); got != want {
 		s.t.Errorf("%s: %q, want %q", day, got, want)
 	}
 }
@@ -264,7 +264,7 @@ func TestPupilWhoMovesHasDaysInBothClasses(t *testing.T) {
 	s.must(adminID, "POST /groups/2/join", `{"users":[3],"since":"2026-11-16"}`)
 	s.setClock("2026-12-01", "07:00")
 	for group, want := range map[string]int{"1": 10, "2": 11} {
-		got := s.letters("from=2026-11-01&to=2026-11-30&user_id=3&group_id=" + group)
+		got := s.dayMarks("from=2026-11-01&to=2026-11-30&user_id=3&group_id=" + group)
 		if strings.Count(got, unknown) != want {
 			t.Errorf("class %s: %s", group, got)
 		}
@@ -307,7 +307,7 @@ func TestDeactivatedDaysHaveNoAttendanceCode(t *testing.T) {
 		s.must(adminID, change[1], change[2])
 	}
 	const twice = unknown + ", " + unknown
-	if got := s.letters("user_id=3&from=" + monday + "&to=" + friday); got != twice+", , "+twice {
+	if got := s.dayMarks("user_id=3&from=" + monday + "&to=" + friday); got != twice+", , "+twice {
 		t.Errorf("Monday to Friday: %q", got)
 	}
 }
@@ -397,7 +397,7 @@ func TestClaimOfLevel5ForAnEarlierDayCountsAtItsReceipt(t *testing.T) {
 	seq := s.checkInAtLevel5(aniID, key1, offline("in", monday, "06:55")).doc["seq"]
 	s.must(adminID, fmt.Sprint("POST /reviews/", seq), `{"decision":"accept"}`)
 	s.wantAni(monday, unknown)
-	if got := s.letters("user_id=3&from=" + monday); got != unknown+", present" {
+	if got := s.dayMarks("user_id=3&from=" + monday); got != unknown+", present" {
 		t.Errorf("both days: %s", got)
 	}
 }

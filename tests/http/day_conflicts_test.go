@@ -82,11 +82,11 @@ func TestConflictShowsBothAnswersAndStoresTheChosenOne(t *testing.T) {
 				page := form.save()
 				s.wantWords(teacherID, page,
 					fmt.Sprintf("Budi %s You recorded %s at 07:20. Keep %s Mark %[2]s", c.other, c.own, c.stored))
-				ani := s.letters("user_id=3")
+				ani := s.dayMarks("user_id=3")
 				_, overrule := s.conflictButtons(page, budiID)
 				wantAbsent(t, overrule(), "kept=")
 				s.wantNoProposal(func() { overrule() })
-				wantParts(t, s.letters("user_id=4"), c.own)
+				wantParts(t, s.dayMarks("user_id=4"), c.own)
 				s.wantAni(monday, ani)
 				s.wantConflicts(page, "")
 			})

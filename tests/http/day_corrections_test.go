@@ -257,8 +257,8 @@ func TestOnlyALaterNoteReplacesACorrectedAbsence(t *testing.T) {
 	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-23","code":"present","reason":"kartu"}`)
 	s.must(adminID, "POST /notes", sick)
 	s.must(adminID, "PATCH /corrections/1", `{"code":"absent"}`)
-	s.wantLetters(aniID, monday, "absent corrected")
+	s.wantDayMarks(aniID, monday, "absent corrected")
 
 	s.must(teacherID, "POST /notes", sick)
-	s.wantLetters(aniID, monday, "sick corrected")
+	s.wantDayMarks(aniID, monday, "sick corrected")
 }

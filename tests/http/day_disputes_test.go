@@ -64,7 +64,7 @@ func (s school) wantDispute(want bool) {
 
 func (s school) wantBudi(want string) {
 	s.t.Helper()
-	if got := s.letters("user_id=4&date=" + monday); got != want {
+	if got := s.dayMarks("user_id=4&date=" + monday); got != want {
 		s.t.Errorf("Budi is %q, want %q", got, want)
 	}
 }

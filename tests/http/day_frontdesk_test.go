@@ -137,7 +137,7 @@ func TestArrivalSavesItsReasonWithThePrint(t *testing.T) {
 	}
 	s.wantWords(teacherID, citrasSlip, "Arriving at 07:20", "Traffic", "Other…", "Save and print the slip Save")
 	path, body := s.buttonOf(s.page(teacherID, citrasSlip+"/sheet?return=/desk"), "print")
-	if got := s.letters("user_id=5"); got != "not_yet" {
+	if got := s.dayMarks("user_id=5"); got != "not_yet" {
 		t.Fatalf("opening the form has made the mark %s", got)
 	}
 
@@ -170,7 +170,7 @@ func TestSlipTakesATypedReason(t *testing.T) {
 	s.wantRows(teacherID, "/desk", "late-5: Citra X-2 · Late by 20 min, 07:20 · gate · ban bocor T Slip")
 	wantAbsent(t, s.page(teacherID, citrasSlip), "data-autoprint", "data-print")
 	s.form(teacherID, citrasSlip, "then=print&text="+strings.Repeat("x", 301), http.StatusBadRequest)
-	if got := s.letters("user_id=5"); got != "late 20" {
+	if got := s.dayMarks("user_id=5"); got != "late 20" {
 		t.Errorf("the reason has changed the mark to %s", got)
 	}
 }
@@ -243,8 +243,8 @@ func TestArrivalOfAPupilWhoStaysAbsentStoresNoReason(t *testing.T) {
 		s.wantWords(adminID, sent.Header.Get("Location"), form.want)
 	}
 	notes, records := s.must(adminID, "GET /notes", ""), s.must(adminID, "GET /attendances?user_id=5", "")
-	if len(ids(notes, "id")) != 0 || len(ids(records, "id")) != 1 || s.letters("user_id=5") != "absent corrected" {
-		t.Errorf("notes %s, records %s, letter %s", notes.body, records.body, s.letters("user_id=5"))
+	if len(ids(notes, "id")) != 0 || len(ids(records, "id")) != 1 || s.dayMarks("user_id=5") != "absent corrected" {
+		t.Errorf("notes %s, records %s, letter %s", notes.body, records.body, s.dayMarks("user_id=5"))
 	}
 }
 

@@ -46,8 +46,8 @@ func TestRollCallSkipsAndNamesAPupilWhoHasLeft(t *testing.T) {
 				wantParts(t, location, "kept=")
 				s.wantWords(teacherID, location, c.notice)
 			}
-			s.wantLetters(aniID, monday, "present")
-			s.wantLetters(citraID, monday, "sick")
+			s.wantDayMarks(aniID, monday, "present")
+			s.wantDayMarks(citraID, monday, "sick")
 
 			const marks = `{"group_id":1,"date":"2026-11-23","marks":[{"user_id":4,"code":"absent"}]}`
 			s.want(s.send(teacherID, "POST /roll-calls", marks), http.StatusBadRequest, "")
@@ -146,7 +146,7 @@ func TestDelayedCorrectionTakesItsPlaceAmongLaterEntries(t *testing.T) {
 			s.setClock(monday, "11:00")
 			form.save()
 
-			got := s.letters("user_id=4&date=" + monday)
+			got := s.dayMarks("user_id=4&date=" + monday)
 			isInside := strings.Contains(s.page(adminID, "/desk/inside"), "Budi")
 			if !strings.HasPrefix(got, c.want) || !isInside {
 				t.Errorf("%s, delayed %t: %q, inside %t; want %q, inside", name, isDelayed, got, isInside, c.want)
@@ -174,7 +174,7 @@ func TestStandInAcceptsASickReportForHerDayAlone(t *testing.T) {
 		s.setClock(c.sentOn, "07:21")
 		s.must(theOtherTeacher, "POST /checkins", `{"type":"in"}`) // The cluster has a decision of that day.
 		wantAbsent(t, form.save(), "kept=")
-		s.wantLetters(budiID, jan13, "sick")
+		s.wantDayMarks(budiID, jan13, "sick")
 		wantParts(t, string(s.must(adminID, "GET /notes/1", "").body), `"state":"`+c.state+`"`)
 	}
 }

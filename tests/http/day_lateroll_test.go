@@ -100,7 +100,7 @@ func TestLateRollCallKeepsItsDayAndGivesWayToNewerAnswers(t *testing.T) {
 
 				s.setClock(arrives[0], arrives[1])
 				location := form.save()
-				if got := s.letters("user_id=4&date=" + monday); !strings.HasPrefix(got, c.want) {
+				if got := s.dayMarks("user_id=4&date=" + monday); !strings.HasPrefix(got, c.want) {
 					t.Errorf("Budi is %q, want %q", got, c.want)
 				}
 				s.wantAni(monday, "present")
@@ -172,10 +172,10 @@ func TestRowThatWasChangedWhileTheRollCallWaitedCountsFromThen(t *testing.T) {
 
 	s.setClock(monday, "13:00")
 	first.save()
-	if got := s.letters("user_id=4&date=" + monday); !strings.HasPrefix(got, "sick") {
+	if got := s.dayMarks("user_id=4&date=" + monday); !strings.HasPrefix(got, "sick") {
 		t.Errorf("Budi is %q, want sick", got)
 	}
-	if got := s.letters("user_id=3&date=" + monday); strings.HasPrefix(got, "absent") {
+	if got := s.dayMarks("user_id=3&date=" + monday); strings.HasPrefix(got, "absent") {
 		t.Errorf("Ani is %q, although she was ticked", got)
 	}
 }

@@ -172,14 +172,14 @@ func TestTripIsOneRowThatChangesAsAWhole(t *testing.T) {
 	s.press(teacherID, "/note-batches/1", "withdrawn") // takes Ani out
 	s.form(adminID, "/note-batches/1", "seq=1&code=excused&first="+monday, http.StatusConflict)
 	s.form(adminID, "/note-batches/1", "seq=999&code=excused&first="+monday, http.StatusSeeOther)
-	s.wantLetters(aniID, monday, unknown)
-	s.wantLetters(citraID, monday, "excused")
+	s.wantDayMarks(aniID, monday, unknown)
+	s.wantDayMarks(citraID, monday, "excused")
 
 	s.press(adminID, "/note-batches/1", "withdrawn")
-	s.wantLetters(budiID, monday, unknown)
+	s.wantDayMarks(budiID, monday, unknown)
 	s.press(adminID, "/note-batches/1", "approved")
-	s.wantLetters(budiID, monday, "excused")
-	s.wantLetters(aniID, monday, unknown)
+	s.wantDayMarks(budiID, monday, "excused")
+	s.wantDayMarks(aniID, monday, unknown)
 	s.wantAgreement()
 }
 
@@ -189,7 +189,7 @@ func TestPupilsDayExtendsAnOldNote(t *testing.T) {
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-02","last":"2026-11-23","code":"sick"}`)
 	wantParts(t, s.page(teacherID, aniToday), `id="end-1-last" name="last" type="date" value="2026-11-23"`)
 	s.form(teacherID, aniToday+"/notes/end", "form=end-1&id=1&seq=999&last="+tuesday, http.StatusSeeOther)
-	s.wantLetters(aniID, tuesday, "sick")
+	s.wantDayMarks(aniID, tuesday, "sick")
 }
 
 func TestLeaveWithAForbiddenDateKeepsItsForm(t *testing.T) {

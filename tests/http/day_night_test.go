@@ -34,7 +34,7 @@ func newNightSchool(t *testing.T, before ...func(school)) school {
 // wantNights checks the attendance codes of a user in Monday's night and in the next one.
 func (s school) wantNights(user int, want string) {
 	s.t.Helper()
-	if got := s.letters(fmt.Sprintf("user_id=%d&from=%s&to=%s", user, monday, tuesday)); got != want {
+	if got := s.dayMarks(fmt.Sprintf("user_id=%d&from=%s&to=%s", user, monday, tuesday)); got != want {
 		s.t.Errorf("user %d has %s, want %s", user, got, want)
 	}
 }
@@ -54,7 +54,7 @@ func TestPagesShowTheRunningNightBesideTheNewDay(t *testing.T) {
 		"1 of 2 pupils came", night+" : X-1", "Ani 21:55:00")
 	wantParts(t, wordsOf(s.page(adminID, "/desk")), "1 on time 1 absent 1 due later", night)
 	wantParts(t, wordsOf(s.page(aniID, "/today")), "H Present 21:55 22:00–06:00")
-	if got := s.letters(""); got != "present, absent, not_yet" {
+	if got := s.dayMarks(""); got != "present, absent, not_yet" {
 		t.Errorf("days without a date: %s", got)
 	}
 

@@ -78,8 +78,8 @@ func (s school) decode(who int, request string, into any) {
 	}
 }
 
-// shownLetters returns the attendance codes of each pupil of class 3 by GET /days.
-func (s school) shownLetters(dates string) []string {
+// shownCodes returns the attendance codes of each pupil of class 3 by GET /days.
+func (s school) shownCodes(dates string) []string {
 	s.t.Helper()
 	var page struct {
 		Items []struct {
@@ -99,7 +99,7 @@ func (s school) shownLetters(dates string) []string {
 
 func (s school) wantShown(dates, want string) {
 	s.t.Helper()
-	if got := strings.Join(s.shownLetters(dates), ""); got != want {
+	if got := strings.Join(s.shownCodes(dates), ""); got != want {
 		s.t.Errorf("letters %s, want %s", got, want)
 	}
 }
@@ -147,7 +147,7 @@ func TestStaffFollowTheGateOfAnyClass(t *testing.T) {
 		s.node.setUpAll(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department},
 			attendance.Join{GroupID: 4, Users: []uint64{teacherID}, DayRange: weekStart.Onwards()})
 
-		if got := s.letters("group_id=4&" + tuesday); got != want {
+		if got := s.dayMarks("group_id=4&" + tuesday); got != want {
 			t.Errorf("the teacher has %s, want %s", got, want)
 		}
 		s.wantShown(tuesday, "????????")
@@ -212,7 +212,7 @@ func TestPagesFilesAndAPIAgreeOnUnknownAttendanceCodes(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		for i, want := range s.shownLetters(weekDates) {
+		for i, want := range s.shownCodes(weekDates) {
 			const monday, absences = 5 + 22, 5 + 30 + 2 // The columns begin with five about the pupil.
 			unknown, absent := strings.Count(want, "?"), strings.Count(want, "A")
 			for name, row := range map[string][]string{"page": screen[1+i], "CSV": file[1+i], "XLSX": cells[4+i]} {

@@ -33,7 +33,7 @@ func TestTeacherSeesHerClassAndPractisesBeforeItsFirstDay(t *testing.T) {
 
 	done := s.form(teacherID, practice, "pick.3=on&why.3=absent&why.4=sick", http.StatusOK)
 	wantParts(t, wordsOf(string(done.body)), "Budi Sakit")
-	s.wantLetters(4, monday, "not_yet")
+	s.wantDayMarks(4, monday, "not_yet")
 	wantAbsent(t, s.page(teacherID, "/groups/1/practice"), "Ani")
 }
 

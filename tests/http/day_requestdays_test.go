@@ -45,8 +45,8 @@ func TestTeacherDecidesTheOpenMonthAndAnAdministratorTheClosedOne(t *testing.T) 
 	for range 2 { // The second press is a retry.
 		s.form(teacherID, path, body+"&key="+key1, http.StatusSeeOther)
 	}
-	s.wantLetters(aniID, dec1, "sick")
-	s.wantLetters(aniID, nov30, "absent")
+	s.wantDayMarks(aniID, dec1, "sick")
+	s.wantDayMarks(aniID, nov30, "absent")
 	mother.open("/family", http.StatusOK, withOffice, december+". Approved.")
 	s.wantWords(teacherID, "/people/3/days/"+nov30, november+": waiting for an admin", "!Approve")
 	wantParts(t, string(s.must(adminID, "GET /notes/2", "").body), `"part_of":1`, `"state":"requested"`)
@@ -58,7 +58,7 @@ func TestTeacherDecidesTheOpenMonthAndAnAdministratorTheClosedOne(t *testing.T) 
 	s.form(teacherID, path, body+"&text=Surat", http.StatusForbidden)
 	s.form(adminID, path, body, http.StatusBadRequest)
 	s.form(adminID, path, body+"&text=Surat", http.StatusSeeOther)
-	s.wantLetters(aniID, nov30, "sick")
+	s.wantDayMarks(aniID, nov30, "sick")
 	wantParts(t, string(s.must(adminID, "GET /recap?group_id=1&month=2026-11", "").body), `"revision":2`)
 	wantNone(t, mother.open("/family", http.StatusOK, november+". Approved."), "Waiting for", "Surat")
 }
@@ -147,11 +147,11 @@ func TestStandInDecidesTheDaysOfHerDuty(t *testing.T) {
 			"15 Jan 2027: waiting for the homeroom teacher", "Approve 13 Jan 2027 – 14 Jan 2027")
 		s.form(theSubstitute, "/notes/1", "seq=999&state=approved&first="+jan12+"&last="+jan14, http.StatusForbidden)
 		s.press(theSubstitute, "/", "approved")
-		s.wantLetters(aniID, jan13, "sick")
+		s.wantDayMarks(aniID, jan13, "sick")
 		s.wantWords(theSubstitute, "/", "Undo", "!Approve")
 
 		s.press(teacherID, "/", "approved")
-		s.wantLetters(aniID, jan12, "sick")
+		s.wantDayMarks(aniID, jan12, "sick")
 		s.wantWords(teacherID, "/", "15 Jan 2027 Approve")
 	}
 }
@@ -219,10 +219,10 @@ func TestParentWithdrawsTheComingDaysOfAnApprovedReport(t *testing.T) {
 			"The request is withdrawn.", "Sick · 23 Nov 2026. Approved.")
 		wantNone(t, page, `name="delete"`)
 	}
-	s.wantLetters(aniID, monday, "sick")
+	s.wantDayMarks(aniID, monday, "sick")
 	s.wantWords(teacherID, "/", "24 Nov 2026 – 25 Nov 2026 · from a parent · withdrawn by the parent")
 	s.setClock(tuesday, "06:00")
-	s.wantLetters(aniID, tuesday, "not_yet")
+	s.wantDayMarks(aniID, tuesday, "not_yet")
 	s.setClock("2026-11-26", "06:00")
 	s.wantRequests(teacherID, "/")
 }

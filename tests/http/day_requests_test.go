@@ -53,7 +53,7 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	const tooOld = "request-4: Ani · X-1 · Sick leave Monday, 23 November 2026 Approve Refuse"
 	s.wantRequests(adminID, "/dashboard", own, tooOld)
 	s.press(adminID, "/reviews", "approved")
-	s.wantLetters(principalID, monday, "sick")
+	s.wantDayMarks(principalID, monday, "sick")
 	if got := s.timesheets(sariID, "")[0].Totals["annual_leave"]; got != 2 {
 		t.Errorf("%v days of annual leave, want 2", got)
 	}

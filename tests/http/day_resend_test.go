@@ -115,7 +115,7 @@ func TestResentRollCallsGiveTheSameCodesAfterEachRestore(t *testing.T) {
 		s := newSchoolByRoll(t)
 		s.setClock(monday, "11:00")
 		wantAbsent(t, s.resend(first, arrival, second), "kept=")
-		s.wantClass(monday, lost.letters("group_id=1&date="+monday))
+		s.wantClass(monday, lost.dayMarks("group_id=1&date="+monday))
 		s.wantNoProposal(func() { s.resend(first, arrival, second) })
 	}
 }
@@ -140,7 +140,7 @@ func TestResentFormsKeepALaterCorrection(t *testing.T) {
 	s.must(adminID, "POST /corrections", `{"user_id":4,"date":"2026-11-23","code":"excused","reason":"trip"}`)
 	wantParts(t, s.resend(roll), "kept=")
 	s.resend(arrival)
-	wantParts(t, s.letters("user_id=4&date="+monday), "excused corrected")
+	wantParts(t, s.dayMarks("user_id=4&date="+monday), "excused corrected")
 }
 
 func TestResentRollCallKeepsRowsWhoseEvidenceIsLost(t *testing.T) {
@@ -172,7 +172,7 @@ func TestResentRowNeverReachesAnotherPupilWithItsID(t *testing.T) {
 	wantParts(t, s.resend(roll), fmt.Sprint("lost_rows=", id))
 	s.wantLost(arrival)
 	s.wantAni(monday, "present")
-	wantAbsent(t, s.letters(fmt.Sprint("user_id=", id)), "sick")
+	wantAbsent(t, s.dayMarks(fmt.Sprint("user_id=", id)), "sick")
 }
 
 func TestResentLessonIsChangedAndDeletedUnderItsNewID(t *testing.T) {
@@ -232,7 +232,7 @@ func TestFormIsSavedOnlyInItsOwnSchool(t *testing.T) {
 	s.wantAni(monday, "present")
 }
 
-func TestFormIsNotSavedInTheSessionOfAnotherUser(t *testing.T) {
+func TestFormIsNotSavedInTheSignInOfAnotherUser(t *testing.T) {
 	t.Parallel()
 	form := newSchoolByRoll(t).openRoll(teacherID, rollOfClass).all().kept()
 	s := newSchoolByRoll(t)

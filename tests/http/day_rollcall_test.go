@@ -113,7 +113,7 @@ func (f rollForm) wantAnswers(want string) {
 
 func (s school) wantClass(day, want string) {
 	s.t.Helper()
-	if got := s.letters("group_id=1&date=" + day); got != want {
+	if got := s.dayMarks("group_id=1&date=" + day); got != want {
 		s.t.Errorf("%s: %q, want %q", day, got, want)
 	}
 }
@@ -129,7 +129,7 @@ func TestAllPresentMarksAllButThoseOnLeaveAndSavesNothing(t *testing.T) {
 	} {
 		s := newRollSchool(t)
 		s.must(adminID, "POST /notes", `{"user_id":4,"first":"2026-11-23",`+leave+`}`)
-		before := s.letters("group_id=1")
+		before := s.dayMarks("group_id=1")
 		form := s.openRoll(teacherID, rollOfClass)
 		wantAbsent(t, form.values.Encode(), "pick.")
 
@@ -154,7 +154,7 @@ func TestRollCallTurnsEachAnswerIntoEachOther(t *testing.T) {
 				for _, answer := range []string{from, to} {
 					s.openRoll(teacherID, rollOfClass+"?date="+day).set(aniID, answer).sure().save()
 				}
-				if got := s.letters("user_id=3&date=" + day); strings.TrimSuffix(got, " corrected") != want {
+				if got := s.dayMarks("user_id=3&date=" + day); strings.TrimSuffix(got, " corrected") != want {
 					t.Errorf("%s, from %s to %s: %s", day, from, to, got)
 				}
 			}
@@ -404,10 +404,10 @@ func TestRollCallTurnsNoUnknownAttendanceCodeIntoAbsentBehindItsForm(t *testing.
 	const roll = `{"group_id":3,"date":"2026-11-20","all_present":true}`
 	s.wantWords(teacherID, "/groups/3/roll-call?date="+lastFriday, "All present", "!Eka")
 	s.must(teacherID, "POST /roll-calls", roll)
-	wantParts(t, s.letters("user_id=8&date="+lastFriday), "unknown")
+	wantParts(t, s.dayMarks("user_id=8&date="+lastFriday), "unknown")
 
 	s.must(adminID, "POST /roll-calls", roll)
-	wantAbsent(t, s.letters("group_id=3&date="+lastFriday), "absent")
+	wantAbsent(t, s.dayMarks("group_id=3&date="+lastFriday), "absent")
 }
 
 // addTwoPupils adds Dewi and Eka, as the users 7 and 8, to class 1.
@@ -475,11 +475,11 @@ func TestRollCallThroughTheAPILeavesOmittedPupilsAsTheyWere(t *testing.T) {
 	for _, names := range []string{`"missing":[3]`, `"marks":[{"user_id":3,"code":"absent"}]`} {
 		s := newSchoolByRoll(t)
 		s.setClock(monday, "08:05")
-		others := s.letters("user_id=4") + s.letters("user_id=5")
+		others := s.dayMarks("user_id=4") + s.dayMarks("user_id=5")
 		s.must(adminID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23",`+names+`}`)
 
 		s.wantAni(monday, "absent")
-		if got := s.letters("user_id=4") + s.letters("user_id=5"); got != others {
+		if got := s.dayMarks("user_id=4") + s.dayMarks("user_id=5"); got != others {
 			t.Errorf("%s has changed the others from %q to %q", names, others, got)
 		}
 		s.openRoll(teacherID, "/").wantAnswers("absent absent absent") // The teacher still has to take the roll call.

@@ -49,7 +49,7 @@ func (f rollForm) saveTo(action string) string {
 
 func (s school) wantCode(user int, want string) {
 	s.t.Helper()
-	if got, _, _ := strings.Cut(s.letters(fmt.Sprintf("date=%s&user_id=%d", monday, user)), " "); got != want {
+	if got, _, _ := strings.Cut(s.dayMarks(fmt.Sprintf("date=%s&user_id=%d", monday, user)), " "); got != want {
 		s.t.Errorf("user %d has the code %q, want %q", user, got, want)
 	}
 }
@@ -102,7 +102,7 @@ func TestPartsOfARollCallPassOverNobodyWhenTheMembersChange(t *testing.T) {
 	s.wantWords(teacherID, next, "Part 1 of 2", "Dewi")
 	s.wantCode(first+396, "excused")
 	s.setClock(monday, "18:00")
-	if got := s.letters(fmt.Sprintf("date=%s&user_id=%d", monday, joiner)); !strings.Contains(got, "unknown") {
+	if got := s.dayMarks(fmt.Sprintf("date=%s&user_id=%d", monday, joiner)); !strings.Contains(got, "unknown") {
 		t.Errorf("the pupil who was on no form has %q, want an unknown attendance", got)
 	}
 }

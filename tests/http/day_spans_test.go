@@ -104,7 +104,7 @@ func TestComingBackFromTravelKeepsEveryTotal(t *testing.T) {
 	s.checkInAt("13:00", sariID, "in")
 	s.setClock(monday, "23:00")
 
-	s.wantLetters(aniID, monday, "present came_although_excused")
+	s.wantDayMarks(aniID, monday, "present came_although_excused")
 	for _, user := range []int{sariID, tonoID} {
 		totals, away := s.timesheets(user, "")[0].Totals, s.timesheets(principalID, "user_id=9")[0].Totals
 		delete(totals, "worked_minutes")
@@ -166,19 +166,19 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	s.setClock(monday, "09:00")
 
 	s.wantCodes(citraID, "unknown unknown")
-	letters := map[int]string{teacherID: unknown, aniID: unknown, citraID: "no_school", dewiID: "no_school"}
-	for user, want := range letters {
-		s.wantLetters(user, monday, want)
+	codes := map[int]string{teacherID: unknown, aniID: unknown, citraID: "no_school", dewiID: "no_school"}
+	for user, want := range codes {
+		s.wantDayMarks(user, monday, want)
 	}
 	s.wantWords(adminID, "/admin", "Pupils without a class: 2", "Dewi", "Citra") // No last day ends her account.
 
 	marks := `[{"user_id":5,"code":"absent"},{"user_id":7,"code":"present"}]`
 	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-23","marks":`+marks+`}`)
-	s.wantLetters(citraID, monday, "no_school")
-	s.wantLetters(dewiID, monday, "present")
+	s.wantDayMarks(citraID, monday, "no_school")
+	s.wantDayMarks(dewiID, monday, "present")
 
 	s.must(deviceID, "POST /checkins", `{"type":"in","user_id":5}`)
-	s.wantLetters(citraID, monday, "late 120 not_in_class")
+	s.wantDayMarks(citraID, monday, "late 120 not_in_class")
 
 	s.must(adminID, "POST /groups/1/join", `{"users":[5,7],"since":"2026-11-30"}`)
 	s.wantWords(adminID, "/admin", "!"+texttest.Phrase(t, "classless.title", "without a class"))
@@ -213,9 +213,9 @@ func TestPupilsOfASchoolWithOnlyDepartmentsKeepTheirAttendanceCodes(t *testing.T
 	}
 	setKind(attendance.Department)
 	s.setClock(tuesday, "09:00")
-	s.wantLetters(aniID, tuesday, unknown)
+	s.wantDayMarks(aniID, tuesday, unknown)
 
 	setKind(attendance.Class)
 	s.setClock("2026-11-25", "09:00")
-	s.wantLetters(aniID, tuesday, unknown)
+	s.wantDayMarks(aniID, tuesday, unknown)
 }

@@ -77,7 +77,7 @@ func TestLateRollCallLeavesItsTeacherNoAbsence(t *testing.T) {
 		form.save()
 
 		s.setClock(tuesday, "07:30")
-		if got := s.letters("user_id=7&from=" + monday + "&to=" + tuesday); got != c.want+", not_yet" {
+		if got := s.dayMarks("user_id=7&from=" + monday + "&to=" + tuesday); got != c.want+", not_yet" {
 			t.Errorf("%+v: Sari has %s", c, got)
 		}
 	}
@@ -98,7 +98,7 @@ func TestLessonWithoutPupilsSpeaksForNobody(t *testing.T) {
 	s := newLessonStaff(t)
 	s.mustTeach(`"state":"cancelled"`)
 	s.mustTeach(`"group_id":2,"state":"task"`)
-	s.wantLetters(subjectTeacherID, monday, "absent")
+	s.wantDayMarks(subjectTeacherID, monday, "absent")
 }
 
 func TestLateLessonLeavesItsTeacherNoAbsence(t *testing.T) {
@@ -113,8 +113,8 @@ func TestLateLessonLeavesItsTeacherNoAbsence(t *testing.T) {
 		s.must(deviceID, "POST /checkins", `{"user_id":4,"type":"in"}`)
 		late.with("anyway=on").saved()
 		repair.with("anyway=on").saved()
-		s.wantLetters(subjectTeacherID, monday, "unknown")
-		s.wantLetters(otherTeacherID, monday, "absent")
+		s.wantDayMarks(subjectTeacherID, monday, "unknown")
+		s.wantDayMarks(otherTeacherID, monday, "absent")
 	}
 }
 
@@ -131,8 +131,8 @@ func TestLessonSpeaksForTheTeacherWhoSavesIt(t *testing.T) {
 	s := newLessonStaff(t)
 	s.mustTeach(fmt.Sprintf(`"present":[3,4],"for_id":%d`, otherTeacherID))
 
-	s.wantLetters(subjectTeacherID, monday, "present")
-	s.wantLetters(otherTeacherID, monday, "absent")
+	s.wantDayMarks(subjectTeacherID, monday, "present")
+	s.wantDayMarks(otherTeacherID, monday, "absent")
 	s.wantWords(subjectTeacherID, "/agenda/own", "Marked present at 09:00, when you took the roll for X-1")
 }
 
@@ -167,7 +167,7 @@ func TestPrincipalChecksInWithOneTap(t *testing.T) {
 	s.setClock(monday, "06:55")
 	s.tapOwnDay(principalID, "/dashboard", "in")
 
-	s.wantLetters(principalID, monday, "present")
+	s.wantDayMarks(principalID, monday, "present")
 	s.wantWords(principalID, "/dashboard", "!"+texttest.English(t, "tap.in"))
 }
 
@@ -191,7 +191,7 @@ func TestFirstPagesAskAboutTheStaffAfterADayWithoutPower(t *testing.T) {
 	t.Parallel()
 	const roll = `href="/groups/3/roll-call?date=` + monday + `&amp;session=1&amp;return=`
 	s := newStaff(t)
-	s.node.setUp(t, settings.WiderRights.Put(true))
+	s.node.setUp(t, settings.WiderPermissions.Put(true))
 	s.setClock(tuesday, "06:00")
 	wantParts(t, s.page(principalID, "/dashboard"), roll)
 	wantParts(t, s.page(adminID, "/admin"), roll)
@@ -236,9 +236,9 @@ func TestSchoolWithoutStaffAttendanceCountsNoTeacher(t *testing.T) {
 	s.setClock(wednesday, "13:00")
 	s.form(adminID, "/admin/checklist/staff", "staff_attendance=yes", http.StatusSeeOther)
 	s.setClock(thursday, "09:00")
-	letters := map[string]string{monday: "present", tuesday: "", wednesday: "", thursday: "unknown"}
-	for day, want := range letters {
-		if got := s.letters("user_id=7&date=" + day); got != want {
+	codes := map[string]string{monday: "present", tuesday: "", wednesday: "", thursday: "unknown"}
+	for day, want := range codes {
+		if got := s.dayMarks("user_id=7&date=" + day); got != want {
 			t.Errorf("on %s Sari has %q, want %q", day, got, want)
 		}
 	}

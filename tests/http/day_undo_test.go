@@ -18,11 +18,11 @@ func TestRollCallIsUndoneThroughTheAPI(t *testing.T) {
 	path := fmt.Sprintf("/events/%v/undo", s.must(teacherID, "POST /roll-calls", wrongRollCall).at("seq"))
 	wantParts(t, string(s.must(teacherID, "GET "+path+"?consistency=strong&min_index=1&max_stale_ms=9000", "").body),
 		`"kind":"roll_call","principal":"user:2"`, `"undone":false`, `{"what":"note","user_id":3,"stays":false}`)
-	s.wantLetters(aniID, monday, "sick")
+	s.wantDayMarks(aniID, monday, "sick")
 
 	done := s.must(teacherID, "POST "+path, `{"reason":"wrong day"}`, "Idempotency-Key", key1)
 	wantParts(t, string(done.body), `"undone":true`, `{"what":"roll_call","group_id":1,"stays":false}`)
-	s.wantLetters(aniID, monday, "unknown")
+	s.wantDayMarks(aniID, monday, "unknown")
 	wantParts(t, string(s.must(teacherID, "POST "+path, "").body), `"undone":true,"changes":[]`)
 	s.want(s.send(adminID, "POST /events/1/undo", ""), http.StatusNotFound, "not_found")
 }
@@ -33,8 +33,8 @@ func TestDeletingARollCallUndoesIt(t *testing.T) {
 	s.setClock(tuesday, "09:00")
 	s.must(teacherID, "POST /roll-calls", wrongRollCall)
 	s.must(teacherID, "DELETE /roll-calls/1", "", "Idempotency-Key", key1)
-	s.wantLetters(aniID, monday, "unknown")
-	s.wantLetters(budiID, monday, "unknown")
+	s.wantDayMarks(aniID, monday, "unknown")
+	s.wantDayMarks(budiID, monday, "unknown")
 
 	retry := s.must(teacherID, "DELETE /roll-calls/1", "", "Idempotency-Key", key1)
 	if retry.Header.Get("Idempotency-Replayed") != "true" {
@@ -53,17 +53,17 @@ func TestUndoPageAsksOnlyAboutManyPeople(t *testing.T) {
 	wantParts(t, s.page(adminID, "/admin/audit"), `action="`+call+`"`, `action="`+note+`"`)
 
 	s.wantDone(s.form(teacherID, note, "return=/groups/1", http.StatusSeeOther), "/groups/1", "undone")
-	s.wantLetters(budiID, tuesday, "unknown")
+	s.wantDayMarks(budiID, tuesday, "unknown")
 
 	const back = "return=%2Fgroups%2F1%2Froll-call%3Fdate%3D2026-11-23"
 	asked := s.form(teacherID, call, back, http.StatusOK)
 	wantParts(t, string(asked.body), `name="return" value="/groups/1/roll-call?date=2026-11-23"`)
 	s.wantWords(teacherID, call, "The roll counts as not taken.", "The leave of 1 person is as before.")
-	s.wantLetters(aniID, monday, "sick")
+	s.wantDayMarks(aniID, monday, "sick")
 
 	confirmed := s.form(teacherID, call, back+"&confirmed=true", http.StatusSeeOther)
 	wantParts(t, confirmed.Header.Get("Location"), "/groups/1/roll-call?date=2026-11-23&did=undone")
-	s.wantLetters(aniID, monday, "unknown")
+	s.wantDayMarks(aniID, monday, "unknown")
 	s.wantWords(teacherID, call, "This is already undone.")
 	s.wantWords(adminID, "/admin/audit", "undid a roll call", "undid an entry")
 }

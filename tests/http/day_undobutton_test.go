@@ -99,7 +99,7 @@ func TestRollCallIsUndoneOnItsResultAndLater(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	s.setClock(monday, "09:00")
-	before := s.letters("group_id=1&date=" + monday)
+	before := s.dayMarks("group_id=1&date=" + monday)
 	wantAbsent(t, s.page(teacherID, rollOfClass), `action="/undo/`)
 	answers := func() rollForm {
 		return s.openRoll(teacherID, rollOfClass+"?date="+monday).all().set(aniID, "absent").set(budiID, "sick").sure()

@@ -129,7 +129,7 @@ func (p *schoolPair) at(clock string) {
 		o.setClock(p.today.String(), clock)
 		o.node.setUp(p.t, attendance.BeginDay{})
 		for id := adminID; id < pairFirstPupil+pairPupils; id++ {
-			epoch := o.storedUser(uint64(id)).SessionEpoch
+			epoch := o.storedUser(uint64(id)).SignInEpoch
 			o.token[id] = signToken(bytes.Repeat([]byte{7}, 32), uint64(id), epoch, 0, o.clock.Now().AddDate(0, 0, 1))
 		}
 	}

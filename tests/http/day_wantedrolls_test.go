@@ -16,7 +16,7 @@ import (
 func newRollMorning(t *testing.T) school {
 	t.Helper()
 	s := newStaff(t)
-	s.node.setUpAll(t, settings.Gate.Put(false), settings.WiderRights.Put(true))
+	s.node.setUpAll(t, settings.Gate.Put(false), settings.WiderPermissions.Put(true))
 	s.setClock(monday, "07:12")
 	return s
 }
@@ -166,11 +166,11 @@ func TestOverviewOffersAStandInForATeacherOnLeave(t *testing.T) {
 		t.Errorf("the stand-in is not the one filled button of %s", page)
 	}
 
-	s.node.setUp(t, settings.WiderRights.Put(false))
+	s.node.setUp(t, settings.WiderPermissions.Put(false))
 	s.wantWords(principalID, "/dashboard", "reported sick today", "!"+texttest.English(t, "rolls.choose"),
 		"!"+texttest.English(t, "rolls.take_self"))
 
-	s.node.setUpAll(t, settings.WiderRights.Put(true), settings.Gate.Put(true))
+	s.node.setUpAll(t, settings.WiderPermissions.Put(true), settings.Gate.Put(true))
 	s.setClock(monday, "08:30")
 	s.wantWords(principalID, "/dashboard",
 		"Waiting for you", "reported sick today Choose a stand-in Take it yourself", "No roll yet for X-2")

@@ -66,7 +66,7 @@ func TestStaffAndKiosksGetATimeToCompareUnlessItIsChecked(t *testing.T) {
 func TestRollCallForTodayAsksOnAnotherDayOfThePhone(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
-	before := s.letters("group_id=1&date=" + monday)
+	before := s.dayMarks("group_id=1&date=" + monday)
 	form := s.openRoll(teacherID, rollOfClass+"?all=true").set(budiID, "sick").onPhoneAt(tuesday, "07:20")
 
 	asked := s.form(teacherID, rollOfClass, form.values.Encode(), http.StatusOK)

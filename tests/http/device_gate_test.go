@@ -124,7 +124,7 @@ func TestCardLinkedOnALaterDayWaitsForAPerson(t *testing.T) {
 	s.giveCard(aniID, aniCard)
 	wantParts(t, s.page(adminID, "/reviews"), "Ani", "the card or PIN was not enrolled")
 	s.must(adminID, fmt.Sprint("POST /reviews/", r.doc["seq"]), `{"decision":"accept"}`)
-	if got := s.letters("user_id=3&date=" + monday); got != "present" {
+	if got := s.dayMarks("user_id=3&date=" + monday); got != "present" {
 		t.Errorf("letter %q", got)
 	}
 }
@@ -202,7 +202,7 @@ func TestCardOfAKioskCountsAtItsOwnTime(t *testing.T) {
 	s.want(s.do(kioskID, "POST", "/kiosk/cards", `{"card":"`+aniCard+`"`+at), http.StatusCreated, "")
 	s.must(deviceID, "POST /checkins", `{"card":"4"`+at) // a reader has to mark it as offline
 	wantParts(t, string(s.must(adminID, "GET /attendances?user_id=3", "").body), `"offline":true`)
-	if got := s.letters("group_id=1"); got != "present, late 30" {
+	if got := s.dayMarks("group_id=1"); got != "present, late 30" {
 		t.Errorf("letters %q", got)
 	}
 }

@@ -404,7 +404,7 @@ func TestFrontDeskLinksAnUnknownPIN(t *testing.T) {
 	link := regexp.MustCompile(`/desk/cards/\d+`).FindString(desk) + "?q=citra"
 	wantParts(t, wordsOf(w.page(teacherID, link)), "Whose PIN is this?", "No PIN yet")
 	w.press(teacherID, link, fmt.Sprint(citraID))
-	if got := w.letters("user_id=5&date=" + monday); got != "present" {
+	if got := w.dayMarks("user_id=5&date=" + monday); got != "present" {
 		t.Errorf("letter %q", got)
 	}
 

@@ -59,7 +59,7 @@ func TestCardThatIsResentDaysLaterCountsAtItsTime(t *testing.T) {
 	s.setClock("2026-11-26", "06:00")
 	s.pairKiosk()
 	s.postAnisCard(uuid.NewString(), "06:55", resentByAni)
-	if got := s.letters(fmt.Sprintf("user_id=%d&date=%s", aniID, monday)); got != "present" {
+	if got := s.dayMarks(fmt.Sprintf("user_id=%d&date=%s", aniID, monday)); got != "present" {
 		t.Errorf("got %q, want present", got)
 	}
 }
@@ -87,7 +87,7 @@ func TestClassPageExplainsTheUnknownAbsencesOfALostInterval(t *testing.T) {
 	s.giveCard(aniID, aniCard)
 	s.readCard("06:59", "in", aniCard)
 	s.setClock(monday, "09:00")
-	wantParts(t, s.letters("group_id=1&date="+monday), "absent")
+	wantParts(t, s.dayMarks("group_id=1&date="+monday), "absent")
 	wantAbsent(t, s.page(teacherID, "/groups/1"), "data-restored")
 
 	s.markRestored()

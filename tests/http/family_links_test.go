@@ -41,7 +41,7 @@ func (w *world) addGuardian(pupil uint64, phone attendance.PhoneNumber) {
 // stuffedCookies returns the token of Ani's mother under the name of each cookie that could open something.
 func stuffedCookies() string {
 	secret := attendance.Secret{Value: bytes.Repeat([]byte{7}, 32)}
-	token := access.GuardianToken(secret, aniID, anisLink.Session(anisPhone))
+	token := access.GuardianToken(secret, aniID, anisLink.SignIn(anisPhone))
 	return fmt.Sprintf("hadir_family_3=%s; hadir_family_4=%[1]s; hadir_family_5=%[1]s; hadir_session=%[1]s", token)
 }
 

@@ -54,8 +54,8 @@ type fakeNode struct {
 	removed     []string // servers that were removed
 	changeErr   error
 	compared    []cluster.Comparison
-	// listSessions applies ListSession, which arrives in the background and so moves the index at any time.
-	listSessions bool
+	// listSignIns applies ListSignIn, which arrives in the background and so moves the index at any time.
+	listSignIns bool
 	// onPropose, if set, is called before each proposal is applied. It may apply others, and an error
 	// rejects the proposal.
 	onPropose func(cluster.Request) error
@@ -87,13 +87,13 @@ func (n *fakeNode) Applied() uint64 {
 
 func (n *fakeNode) Propose(ctx context.Context, req cluster.Request) (cluster.Result, error) {
 	note, _ := req.Command.Body.(attendance.Audit)
-	isSignIn := req.Command.Body.Op() == attendance.OpListSession || note.Action == access.SignInAction
+	isSignIn := req.Command.Body.Op() == attendance.OpListSignIn || note.Action == access.SignInAction
 	if !isSignIn {
 		n.arrive(&n.lag.proposals, &n.lag.onLeader)
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if isSignIn && !n.listSessions {
+	if isSignIn && !n.listSignIns {
 		return cluster.Result{}, nil
 	}
 	n.proposed++
@@ -387,7 +387,7 @@ func (n *fakeNode) replaceState(t testing.TB) {
 
 // signToken returns the token of a session that was opened with a sound password.
 func signToken(secret []byte, user, epoch, global uint64, until time.Time) string {
-	id, err := access.NewSessionID(bytes.NewReader(binary.LittleEndian.AppendUint64(nil, user)), access.Marks{})
+	id, err := access.NewSignInID(bytes.NewReader(binary.LittleEndian.AppendUint64(nil, user)), access.SignInFlags{})
 	if err != nil {
 		panic(err)
 	}

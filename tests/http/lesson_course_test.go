@@ -41,7 +41,7 @@ func TestTeacherSeesWhatWasTaughtForHer(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	s.mustTeach(`"missing":[3],"present":[4],"topic":"Pecahan","for_id":8`)
-	if got := s.lessonRights(otherTeacherID, 1); got != "rl." {
+	if got := s.lessonPermissions(otherTeacherID, 1); got != "rl." {
 		t.Errorf("her rights are %s", got)
 	}
 

@@ -9,9 +9,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// lessonRights returns what a user may do with a lesson of the subject teacher: r for reading it, l for finding it in
-// the list, c for changing it.
-func (s school) lessonRights(who, id int) string {
+// lessonPermissions returns what a user may do with a lesson of the subject teacher: r for reading it, l for finding it
+// in the list, c for changing it.
+func (s school) lessonPermissions(who, id int) string {
 	s.t.Helper()
 	path := fmt.Sprint("/api/v1/lessons/", id)
 	rights := []byte("...")
@@ -42,7 +42,7 @@ func TestPermissionsForLessons(t *testing.T) {
 		t.Helper()
 		var got []string
 		for id := 1; id <= 5; id++ {
-			got = append(got, s.lessonRights(who, id))
+			got = append(got, s.lessonPermissions(who, id))
 		}
 		if strings.Join(got, " ") != want {
 			t.Errorf("%s has %v, want %s", name, got, want)

@@ -88,8 +88,8 @@ func (c club) wantHours(want string) {
 // wantSchoolDay checks that the day is what the gate has shown.
 func (c club) wantSchoolDay() {
 	c.t.Helper()
-	c.wantLetters(aniID, monday, "present")
-	c.wantLetters(budiID, monday, "absent")
+	c.wantDayMarks(aniID, monday, "present")
+	c.wantDayMarks(budiID, monday, "absent")
 }
 
 func TestMeetingDuringSchoolChangesNoSchoolDay(t *testing.T) {
@@ -138,7 +138,7 @@ func TestMixedDepartmentCallsOnlyItsStaff(t *testing.T) {
 	c.wantWords(coachID, c.path("/roll-call"), "Guru 8", "!Ani", "!Budi")
 	c.wantWords(coachID, c.newMeeting(), "Ani", "Budi", "!Guru 8")
 	c.want(c.takeRoll(`"all_present":true`), http.StatusCreated, "")
-	c.wantLetters(otherTeacherID, monday, "present")
+	c.wantDayMarks(otherTeacherID, monday, "present")
 	c.wantSchoolDay()
 }
 
@@ -147,7 +147,7 @@ func TestWorkPlacementKeepsItsRollCall(t *testing.T) {
 	c := newClub(t)
 	c.assignHours(fmt.Sprintf(`"group_id":%d,"replaces_class":true`, c.id), "08:55", "16:00")
 	c.want(c.takeRoll(`"all_present":true`), http.StatusCreated, "")
-	c.wantLetters(budiID, monday, "present")
+	c.wantDayMarks(budiID, monday, "present")
 	c.wantWords(coachID, "/", "!"+texttest.English(t, "meeting.take"))
 }
 
@@ -171,12 +171,12 @@ func TestStoredRollCallOfAClubCountsOnlyInAMonthOfAnEarlierEdition(t *testing.T)
 
 	c.setClock("2026-12-01", "09:00")
 	month := day.Month()
-	line := attendance.Line{UserID: budiID, Days: make([]attendance.Letters, month.Len())}
+	line := attendance.Line{UserID: budiID, Days: make([]attendance.DayCodes, month.Len())}
 	c.node.setUp(t, attendance.PutFact{Content: attendance.Closing{
 		GroupID: c.id, Month: month.Since, Revision: 1, Name: "Pramuka", Edition: attendance.RollHoursEdition,
 		Lines: []attendance.Line{line},
 	}})
-	c.wantLetters(budiID, monday, "present")
+	c.wantDayMarks(budiID, monday, "present")
 	c.wantWords(coachID, fmt.Sprintf("/recap?group_id=%d&month=2026-11", c.id), "Budi")
 }
 
@@ -206,7 +206,7 @@ func TestMeetingStoresTheVisibleTicksAndFillsTheReport(t *testing.T) {
 
 	c.submit("/meetings/1", c.openMeeting(c.newMeeting()).set(budiID, "present"), http.StatusSeeOther)
 	c.wantMarks(1, "3 present, 4 present")
-	c.wantLetters(budiID, monday, "sick")
+	c.wantDayMarks(budiID, monday, "sick")
 	deletion := fmt.Sprintf("delete=1&group_id=%d&date=%s", c.id, monday)
 	c.form(coachID, "/meetings/1/delete", deletion, http.StatusSeeOther)
 	c.wantWords(coachID, c.path("/meetings"), texttest.English(t, "meeting.none"))

@@ -138,7 +138,7 @@ func TestPersonAndAdministratorSeeTheUseFromHome(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.tokenOf(aniID)
-	s.node.set(func(n *fakeNode) { n.listSessions = true })
+	s.node.set(func(n *fakeNode) { n.listSignIns = true })
 	out := s.outside(forMembers)
 	out.want(out.signIn(emails[teacherID], testPassword, "User-Agent", phoneAgent), http.StatusOK, "")
 	await(t, "the listed session", func() bool {

@@ -184,8 +184,8 @@ func TestHomeroomTeacherReplacesTheCardAndThePasswordOfOwnPupilsOnly(t *testing.
 	s.wantCard("07:01", s.printedCode(aniID), "in 07:01 Ani · X-1")
 
 	_, password := s.makeSlip(teacherID, aniID)
-	session := s.signIn(emails[aniID], password)
-	wantParts(t, string(session.body), `"must_change_password":true`)
+	signedIn := s.signIn(emails[aniID], password)
+	wantParts(t, string(signedIn.body), `"must_change_password":true`)
 	events := string(s.must(adminID, "GET /logs?limit=200", "").body)
 	wantParts(t, events, `"user.password_set"`, `"principal":"user:2"`)
 	wantNone(t, events, password)

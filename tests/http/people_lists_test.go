@@ -154,7 +154,7 @@ func TestChangesOfListsLeaveTheDayItsAttendanceCodes(t *testing.T) {
 			s.setClock(friday, "07:00")
 
 			want := strings.ReplaceAll(c.want, "?", unknown)
-			if got := s.letters("user_id=3&from=" + monday + "&to=" + wednesday); got != want {
+			if got := s.dayMarks("user_id=3&from=" + monday + "&to=" + wednesday); got != want {
 				t.Errorf("Monday to Wednesday: %q, want %q", got, want)
 			}
 			got := 0
@@ -185,7 +185,7 @@ func TestChangeOfKindCountsFromTomorrow(t *testing.T) {
 		step(s)
 	}
 	const want = "present, " + unknown + ", present"
-	if got := s.letters("user_id=3&from=" + tuesday + "&to=" + thursday); got != want {
+	if got := s.dayMarks("user_id=3&from=" + tuesday + "&to=" + thursday); got != want {
 		t.Errorf("Tuesday to Thursday: %q, want %q", got, want)
 	}
 }
@@ -209,7 +209,7 @@ func TestDeletedClassKeepsItsPast(t *testing.T) {
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":3}`)
 	s.must(adminID, "POST /groups/2/join", `{"users":[7],"since":"2026-12-01"}`)
 	past := func() []any {
-		return []any{s.sheet(november), s.sheet(card), s.letters("group_id=3&from=2026-11-01&to=2026-11-30")}
+		return []any{s.sheet(november), s.sheet(card), s.dayMarks("group_id=3&from=2026-11-01&to=2026-11-30")}
 	}
 	before := past()
 	s.must(adminID, "DELETE /groups/3", "")

@@ -54,7 +54,7 @@ func TestUndoneDepartureRestoresHomeroomAndPlannedLastDay(t *testing.T) {
 func TestDepartureOfTickedPeopleIsUndoneAtOnce(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
-	before := s.accountOf(aniID) + s.accountOf(budiID) + s.letters("user_id=3&date="+s.dateIn(-3))
+	before := s.accountOf(aniID) + s.accountOf(budiID) + s.dayMarks("user_id=3&date="+s.dateIn(-3))
 	form := "pick.3=on&pick.4=on&past_since=2026-01-01&last_day=" + s.dateIn(-10)
 	undo := departureUndo(t, s.posted("/admin/people/leavers", form, http.StatusOK))
 	if later := departureUndo(t, s.page(adminID, "/admin/people/4")); later != undo {
@@ -62,7 +62,7 @@ func TestDepartureOfTickedPeopleIsUndoneAtOnce(t *testing.T) {
 	}
 
 	s.must(adminID, undo, "{}")
-	if got := s.accountOf(aniID) + s.accountOf(budiID) + s.letters("user_id=3&date="+s.dateIn(-3)); got != before {
+	if got := s.accountOf(aniID) + s.accountOf(budiID) + s.dayMarks("user_id=3&date="+s.dateIn(-3)); got != before {
 		t.Errorf("the pupils are %s, want %s", got, before)
 	}
 	wantAbsent(t, s.page(adminID, "/admin/people/4"), `id="departure"`)

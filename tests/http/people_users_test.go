@@ -365,7 +365,7 @@ func TestConcurrentChangesOfAUser(t *testing.T) {
 			r := w.do(adminID, "PATCH", "/api/v1/users/3", `{"name":"Lestari"}`)
 			w.want(r, http.StatusOK, "")
 			is := w.storedUser(aniID)
-			is.ID, is.SessionEpoch, is.CreatedAt, is.UpdatedAt = 0, 0, 0, 0
+			is.ID, is.SignInEpoch, is.CreatedAt, is.UpdatedAt = 0, 0, 0, 0
 			if is != between.want || r.doc["email"] != is.Email || r.doc["active"] != is.Active {
 				t.Errorf("stored %+v, want %+v, response %s", is, between.want, r.body)
 			}
@@ -467,7 +467,7 @@ func TestPasswordGuessesAreLimited(t *testing.T) {
 	}
 }
 
-func TestEndSessions(t *testing.T) {
+func TestEndSignIns(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	ani, budi, admin := w.tokenOf(aniID), w.tokenOf(budiID), w.tokenOf(adminID)

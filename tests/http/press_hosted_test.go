@@ -62,7 +62,7 @@ func TestNoLinkLeadsAHostedSchoolToItsMachine(t *testing.T) {
 		s.site.api, s.site.trace = s.api, func(tracedRequest) {}
 		for _, user := range users {
 			visitor := s.user(smp1.URL, user)
-			visitor.Cookies[0].Name = hostedSession
+			visitor.Cookies[0].Name = hostedSignIn
 			breadth := presstest.Breadth{PerFamily: 1, OnlyLinks: true, Leaves: []string{"/guide"}}
 			report, err := presstest.Crawl(t.Context(), watchedSite{s.site, t, lacked}, visitor, breadth)
 			if err != nil {

@@ -58,7 +58,7 @@ func TestEveryLinkAndFormOfEveryPageWorks(t *testing.T) {
 	all.Wait()
 
 	// The schools above lack the wider permissions.
-	withoutGate.widenRights()
+	withoutGate.widenPermissions()
 	seen.crawl(t, "with wider rights", withoutGate.site, withoutGate.widerVisitors(seen.isWide))
 	wantAllPagesReached(t, withGate.routes(), seen.routes)
 	wantAllExceptionsUsed(t)

@@ -225,10 +225,10 @@ func (s *livedSchool) setUpSite(t *testing.T) {
 	}
 
 	s.form(adminID, printPage+"?user_id=3", "", http.StatusSeeOther)
-	s.node.set(func(n *fakeNode) { n.listSessions = true })
+	s.node.set(func(n *fakeNode) { n.listSignIns = true })
 	s.want(s.signIn(emails[aniID], testPassword), http.StatusOK, "")
-	s.awaitSessions(t, 1)
-	s.node.set(func(n *fakeNode) { n.listSessions = false })
+	s.awaitSignIns(t, 1)
+	s.node.set(func(n *fakeNode) { n.listSignIns = false })
 }
 
 // liveDay lets some classes and the staff come, by a roll call or through the gate. With a gate, Ani is late and X-1
@@ -295,9 +295,10 @@ func (s *livedSchool) addRequests() {
 	s.must(adminID, "POST /groups/3/join", fmt.Sprintf(`{"users":[%d],"since":%q}`, joiner, livedToday))
 }
 
-// widenRights switches the wider permissions on, names a stand-in for X-2, and lets the teacher of X-1 request leave.
-func (s *livedSchool) widenRights() {
-	s.node.setUp(s.t, settings.WiderRights.Put(true))
+// widenPermissions switches the wider permissions on, names a stand-in for X-2, and lets the teacher of X-1 request
+// leave.
+func (s *livedSchool) widenPermissions() {
+	s.node.setUp(s.t, settings.WiderPermissions.Put(true))
 	const duty = `{"user_id":%d,"kind":"stand_in","group_id":2,"first":%q,"last":%q}`
 	s.must(livedPrincipal, "POST /duties", fmt.Sprintf(duty, livedSubjectTeacher, livedYesterday, livedToday))
 	s.request(teacherID, "code=sick&first=2026-12-04")

@@ -62,7 +62,7 @@ func (s *livedSchool) visitors(isWide bool) map[string]presstest.Visitor {
 	return all
 }
 
-// widerVisitors returns those whose pages change with widenRights.
+// widerVisitors returns those whose pages change with widenPermissions.
 func (s *livedSchool) widerVisitors(isWide bool) map[string]presstest.Visitor {
 	inside := managedNode.URL
 	all := map[string]presstest.Visitor{
@@ -81,8 +81,8 @@ func (s *livedSchool) user(origin string, id int, paths ...string) presstest.Vis
 	for _, path := range paths {
 		start = append(start, origin+path)
 	}
-	session := &http.Cookie{Name: "hadir_session", Value: s.token[id], Path: "/"}
-	return presstest.Visitor{Start: start, Cookies: []*http.Cookie{session}, Answers: s.answers()}
+	signIn := &http.Cookie{Name: "hadir_session", Value: s.token[id], Path: "/"}
+	return presstest.Visitor{Start: start, Cookies: []*http.Cookie{signIn}, Answers: s.answers()}
 }
 
 // answers returns what a visitor types into blank fields. A form that needs another field is pressed all the same,

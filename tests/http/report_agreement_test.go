@@ -103,13 +103,13 @@ func (row sheetRow) line(t *testing.T) attendance.Line {
 	t.Helper()
 	line := attendance.Line{UserID: map[string]uint64{"Ani": aniID, "Budi": budiID, "Citra": citraID}[row.Name]}
 	for _, codes := range row.Days {
-		var letters attendance.Letters
-		for letters[0] = attendance.Present; letters[0].String() != codes[0]; letters[0]++ {
-			if letters[0] == attendance.Unknown {
+		var dayCodes attendance.DayCodes
+		for dayCodes[0] = attendance.Present; dayCodes[0].String() != codes[0]; dayCodes[0]++ {
+			if dayCodes[0] == attendance.Unknown {
 				t.Fatalf("%s has the codes %q", row.Name, codes)
 			}
 		}
-		line.Days = append(line.Days, letters)
+		line.Days = append(line.Days, dayCodes)
 	}
 	return line
 }

@@ -10,10 +10,10 @@ import (
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
-// newSchoolOfAllLetters returns a school at 09:00 whose X-1 has 7 pupils. Ani is present and has requested leave, Budi
+// newSchoolOfAllCodes returns a school at 09:00 whose X-1 has 7 pupils. Ani is present and has requested leave, Budi
 // is late and has left, and the others are sick, excused, on duty and twice absent. Citra in X-2 has the day off. The
 // teacher is late.
-func newSchoolOfAllLetters(t *testing.T) school {
+func newSchoolOfAllCodes(t *testing.T) school {
 	t.Helper()
 	s := newSchool(t)
 	for _, name := range []string{"Sinta", "Indra", "Dewi", "Agus", "Asep"} {
@@ -37,7 +37,7 @@ func newSchoolOfAllLetters(t *testing.T) school {
 
 func TestNumbersAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 	t.Parallel()
-	s := newSchoolOfAllLetters(t)
+	s := newSchoolOfAllCodes(t)
 	const chips = "1 on time 1 late 1 sick 1 excused 1 on school duty 2 absent"
 	for path, want := range map[string][]string{
 		"/dashboard": {

@@ -27,7 +27,7 @@ const (
 func newMonthEnd(t *testing.T) school {
 	t.Helper()
 	s := newSchool(t)
-	s.node.setUpAll(t, settings.WiderRights.Put(true),
+	s.node.setUpAll(t, settings.WiderPermissions.Put(true),
 		attendance.PutUser{Name: "Yusuf", Role: attendance.Teacher, Active: new(true)},
 		attendance.PutGroup{Name: "Guru", Kind: attendance.Department},
 		attendance.Join{GroupID: 3, Users: []uint64{yusufID}, DayRange: (firstOfNovember + 29).Onwards()})
@@ -132,7 +132,7 @@ func TestMonthEndFollowsTheSwitchesAndTheCalendar(t *testing.T) {
 	wantParts(t, s.page(adminID, monthEnd), `name="open" value="3"`)
 	s.wantWords(adminID, monthEnd, "Still to do", "Yusuf", "Timesheets")
 
-	s.node.setUp(t, settings.WiderRights.Put(false))
+	s.node.setUp(t, settings.WiderPermissions.Put(false))
 	s.wantWords(teacherID, "/dashboard", "!"+texttest.Phrase(t, "monthend.card", "is over"))
 	s.wantWords(teacherID, "/recap?month=2026-11", "Whole school", "!"+texttest.English(t, "monthend.link"))
 	s.want(s.get(teacherID, monthEnd), http.StatusForbidden, "")
@@ -145,7 +145,7 @@ func TestHomeroomTeacherIsRemindedOfTheLastMonthUntilItIsClosed(t *testing.T) {
 	s := newNovember(t)
 	s.wantWords(teacherID, "/",
 		"!"+texttest.Phrase(t, "monthend.hint", "before it is closed")) // She could repair only seven days.
-	s.node.setUp(t, settings.WiderRights.Put(true))
+	s.node.setUp(t, settings.WiderPermissions.Put(true))
 	s.wantWords(teacherID, "/", hint, "!"+texttest.Phrase(t, "monthend.card", "is over"))
 	s.must(adminID, "POST /closings", `{"month":"2026-11"}`)
 	s.wantWords(teacherID, "/", "!"+texttest.Phrase(t, "monthend.hint", "before it is closed"))

@@ -131,7 +131,7 @@ func TestRecapHasTotalsAndRowsForAPhone(t *testing.T) {
 
 func TestStaffPageBeginsWithToday(t *testing.T) {
 	t.Parallel()
-	s := newSchoolOfAllLetters(t)
+	s := newSchoolOfAllCodes(t)
 	s.wantWords(adminID, "/timesheets", "Today · 1 of 1 staff present Guru Late")
 	s.wantWords(adminID, "/timesheets?month=2026-10", "!"+texttest.Phrase(t, "board.staff", "staff present"))
 	s.wantWords(teacherID, "/timesheets", "!"+texttest.Phrase(t, "board.staff", "staff present"), "1 late", "T Mon 23")

@@ -21,7 +21,7 @@ func rowsOfRecap(page string) (rows []string) {
 
 func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
 	t.Parallel()
-	const size, classes = 100, recap.MaxLetters/30/100 + 2
+	const size, classes = 100, recap.MaxCodes/30/100 + 2
 	s := newSchool(t)
 	for class := range uint64(classes) {
 		var bodies []attendance.Body

@@ -121,12 +121,12 @@ func TestStaffRollCallSuggestsPresentAfterALateRollCall(t *testing.T) {
 		late.save()
 
 		form := s.openRoll(adminID, staffRoll)
-		s.wantLetters(sariID, monday, "unknown")
+		s.wantDayMarks(sariID, monday, "unknown")
 		if want == "absent" {
 			form = form.set(sariID, want).sure()
 		}
 		s.form(adminID, staffRoll, form.values.Encode(), http.StatusSeeOther)
-		s.wantLetters(sariID, monday, want)
+		s.wantDayMarks(sariID, monday, want)
 		if isTicked := s.openRoll(adminID, staffRoll).values.Has("pick.7"); isTicked != (want == "present") {
 			t.Errorf("after saving %s, the row is ticked: %t", want, isTicked)
 		}

@@ -197,11 +197,11 @@ func TestTimesheetOfAMonth(t *testing.T) {
 		if to := r.Header.Get("Location"); to != "/timesheets?"+staffNovember {
 			t.Errorf("status %d, location %q", r.StatusCode, to)
 		}
-		letters := wordsOf(s.page(adminID, "/recap?letters=true&"+staffNovember))
-		wantParts(t, letters, "No NIP Name", "Head of department", "Close the month")
-		if strings.Contains(letters, texttest.English(t, "sheet.column.nis")) ||
-			strings.Contains(letters, texttest.Phrase(t, "sheet.teacher", "Homeroom")) {
-			t.Errorf("the staff has the form of pupils: %s", letters)
+		codes := wordsOf(s.page(adminID, "/recap?letters=true&"+staffNovember))
+		wantParts(t, codes, "No NIP Name", "Head of department", "Close the month")
+		if strings.Contains(codes, texttest.English(t, "sheet.column.nis")) ||
+			strings.Contains(codes, texttest.Phrase(t, "sheet.teacher", "Homeroom")) {
+			t.Errorf("the staff has the form of pupils: %s", codes)
 		}
 		wantParts(t, string(s.must(adminID, "GET /recap?format=csv&"+staffNovember, "").body), "No,NIS,NISN,Nama")
 	})

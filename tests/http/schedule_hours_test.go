@@ -29,9 +29,9 @@ func (s school) assignHours(target, start, end string) {
 	s.must(adminID, "POST /assignments", fmt.Sprintf(`{%s,"schedule_id":%v,"since":"2026-11-01"}`, target, id))
 }
 
-func (s school) wantLetters(user int, day, want string) {
+func (s school) wantDayMarks(user int, day, want string) {
 	s.t.Helper()
-	if got := s.letters(fmt.Sprintf("user_id=%d&date=%s", user, day)); got != want {
+	if got := s.dayMarks(fmt.Sprintf("user_id=%d&date=%s", user, day)); got != want {
 		s.t.Errorf("user %d on %s: %q, want %q", user, day, got, want)
 	}
 }
@@ -58,7 +58,7 @@ func TestSpecialHoursNameWhoKeepsTheirOwn(t *testing.T) {
 	gate("in", lastFriday, "12:55")(s)
 	s.wantAni(lastFriday, "present")
 	s.checkInAt("07:55", citraID, "in")
-	s.wantLetters(citraID, monday, "present")
+	s.wantDayMarks(citraID, monday, "present")
 	wantParts(t, string(s.must(adminID, "GET /special-days/1/own-hours", "").body),
 		`[{"id":1,"name":"X-1","kind":"class"},{"id":2,"name":"Guru","kind":"person"}]`)
 
@@ -75,7 +75,7 @@ func TestClubLeavesTheClassWeekAloneUnlessItReplacesIt(t *testing.T) {
 	off := fmt.Sprintf(`{"name":"Libur","first":%q,"kind":"off","groups":[%v]}`, lastFriday, club)
 	wantParts(t, string(s.must(adminID, "POST /special-days", off).body), `"replaces_class":false`)
 	s.wantAni(lastFriday, unknown)
-	s.wantLetters(teacherID, lastFriday, "no_school")
+	s.wantDayMarks(teacherID, lastFriday, "no_school")
 	s.must(adminID, "PATCH /special-days/1", `{"replaces_class":true}`)
 	s.must(adminID, "PATCH /special-days/1", `{"name":"PKL"}`)
 	s.wantAni(lastFriday, "no_school")
@@ -128,7 +128,7 @@ func TestFrontDeskCannotChangeItsOwnAttendanceCode(t *testing.T) {
 	s.checkInAt("07:40", aniID, "in")
 	s.must(teacherID, "PATCH /special-days/1", `{"name":"Banjir"}`)
 	s.wantAni(monday, "present")
-	s.wantLetters(teacherID, monday, "late 40")
+	s.wantDayMarks(teacherID, monday, "late 40")
 	wantParts(t, s.page(teacherID, "/desk"), "Not for Guru through")
 	refused("POST /special-days", lenientHours(staff))
 	s.must(teacherID, "POST /special-days", lenientHours(1))
@@ -136,14 +136,14 @@ func TestFrontDeskCannotChangeItsOwnAttendanceCode(t *testing.T) {
 	wantParts(t, s.page(teacherID, "/desk"), "only X-1")
 
 	s.must(adminID, "PATCH /special-days/1", `{"name":"Banjir besar"}`)
-	s.wantLetters(teacherID, monday, "late 40")
+	s.wantDayMarks(teacherID, monday, "late 40")
 	s.must(adminID, "PATCH /special-days/1", `{}`)
-	s.wantLetters(teacherID, monday, "present")
+	s.wantDayMarks(teacherID, monday, "present")
 	s.must(adminID, "POST /special-days", strings.Replace(lenientHours(staff), "45", "5", 1))
 	refused("DELETE /special-days/3", "")
 	refused("PATCH /special-days/3", `{"groups":[2]}`)
 	refused("PATCH /special-days/3", `{"sessions":`+laterDay+`}`)
-	s.wantLetters(teacherID, monday, "late 40")
+	s.wantDayMarks(teacherID, monday, "late 40")
 }
 
 func TestAdministratorKeepsOwnAttendanceCodesOfDaysThatHaveBegun(t *testing.T) {
@@ -152,16 +152,16 @@ func TestAdministratorKeepsOwnAttendanceCodesOfDaysThatHaveBegun(t *testing.T) {
 	staff := s.addDepartment("Guru", "1,2")
 	off := `{"name":"Rapat","first":%q,"last":%q,"kind":"off","groups":[%v]}`
 	s.must(adminID, "POST /special-days", fmt.Sprintf(off, lastFriday, tuesday, staff))
-	s.wantLetters(teacherID, lastFriday, "no_school")
-	s.wantLetters(adminID, lastFriday, unknown)
-	s.wantLetters(adminID, tuesday, "no_school")
+	s.wantDayMarks(teacherID, lastFriday, "no_school")
+	s.wantDayMarks(adminID, lastFriday, unknown)
+	s.wantDayMarks(adminID, tuesday, "no_school")
 	s.setClock(friday, "09:00")
 	s.must(adminID, "PATCH /special-days/1", `{"name":"Rapat kerja"}`)
-	s.wantLetters(adminID, lastFriday, unknown)
-	s.wantLetters(adminID, tuesday, "no_school")
+	s.wantDayMarks(adminID, lastFriday, unknown)
+	s.wantDayMarks(adminID, tuesday, "no_school")
 
 	s.must(adminID, "POST /special-days", fmt.Sprintf(off, lastFriday, lastFriday, ""))
-	s.wantLetters(adminID, lastFriday, "no_school")
+	s.wantDayMarks(adminID, lastFriday, "no_school")
 	s.must(adminID, "DELETE /special-days/1", "")
 }
 
@@ -189,7 +189,7 @@ func TestNobodyIsAbsentUntilAttendanceCounts(t *testing.T) {
 	}
 	wantUncounted := func(line string) {
 		t.Helper()
-		s.wantLetters(budiID, monday, "no_school")
+		s.wantDayMarks(budiID, monday, "no_school")
 		wantParts(t, string(s.must(adminID, "GET /days?user_id=3", "").body), `"arrived_at":"2026-11-23T02:00`)
 		if recap := s.must(adminID, "GET /recap?group_id=1&month=2026-11", ""); strings.Contains(
 			strings.ReplaceAll(string(recap.body), `"absent":0`, ""), `"absent"`) {
@@ -220,11 +220,11 @@ func TestNobodyIsAbsentUntilAttendanceCounts(t *testing.T) {
 		`"counts_from":"undecided"`, `"counts_from":"2026-11-24"`)
 
 	s.form(adminID, "/admin/first-day", "counts_from="+monday, http.StatusSeeOther)
-	s.wantLetters(budiID, monday, unknown)
-	s.wantLetters(budiID, lastFriday, "no_school")
+	s.wantDayMarks(budiID, monday, unknown)
+	s.wantDayMarks(budiID, lastFriday, "no_school")
 	wantAbsent(t, s.page(adminID, "/dashboard"), `id="counting"`)
 	s.must(adminID, "PATCH /settings", `{"counts_from":"always"}`)
-	s.wantLetters(budiID, lastFriday, unknown)
+	s.wantDayMarks(budiID, lastFriday, unknown)
 }
 
 func TestFrontDeskMissesNoRollOfALaterShift(t *testing.T) {

@@ -48,7 +48,7 @@ func TestPageSetsTwoSessionsAndNightsFromAFirstDayOn(t *testing.T) {
 	s.form(adminID, classHours, "usual_from=2026-11-30", http.StatusSeeOther)
 	s.setClock("2026-11-30", "18:00")
 	want := strings.ReplaceAll("late 20, ?/?, ?, ?, ?/?, no_school, no_school, ?", "?", unknown)
-	if got := s.letters("user_id=3&from=" + monday + "&to=2026-11-30"); got != want {
+	if got := s.dayMarks("user_id=3&from=" + monday + "&to=2026-11-30"); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	wantParts(t, wordsOf(s.timeCard("others", "")), "to set its hours. X-1 X-2 X-2 Monday–Thursday")
@@ -63,16 +63,16 @@ func TestHoursChangePastAttendanceCodesOnlyAfterAConfirmation(t *testing.T) {
 	s.setClock(tuesday, "06:00")
 	wantParts(t, s.confirm(adminID, classHours, later),
 		"Nothing has been saved", "past days of 2 people. 1 school day: Monday, 23 November 2026.")
-	s.wantLetters(aniID, monday, "present")
+	s.wantDayMarks(aniID, monday, "present")
 
 	// The same first day replaces the entry and its schedule.
 	s.confirm(adminID, classHours, sessionForm(1, "07:10", "14:15")+"since="+monday)
-	s.wantLetters(budiID, monday, "late 15")
+	s.wantDayMarks(budiID, monday, "late 15")
 	s.wantCount("assignments", 2)
 	s.wantCount("schedules", 2)
 	s.form(adminID, classHours, "usual_from="+monday, http.StatusOK)
 	s.confirm(adminID, classHours, "delete=3")
-	s.wantLetters(aniID, monday, "late 20")
+	s.wantDayMarks(aniID, monday, "late 20")
 	s.wantCount("schedules", 1)
 
 	s.setClock("2026-12-01", "06:00")
@@ -89,7 +89,7 @@ func TestEndOfHoursKeepsTheShorterOnesThatBeganWithThem(t *testing.T) {
 	s.form(adminID, classHours, split+"since="+tuesday+"&through="+tuesday, http.StatusSeeOther)
 	s.setClock("2026-11-25", "18:00")
 	s.form(adminID, classHours, "usual_from="+friday, http.StatusSeeOther)
-	s.wantLetters(aniID, tuesday, bothUnknown)
+	s.wantDayMarks(aniID, tuesday, bothUnknown)
 }
 
 func TestDepartmentHoursThatMissItsPupilsAreRefusedOrMarked(t *testing.T) {

@@ -32,7 +32,7 @@ func TestFourAnswersGiveAnUpgradedSiteItsAttendanceCodes(t *testing.T) {
 		wantAbsent(t, page, texttest.Phrase(t, "schedule.simplifies", "lebih rinci"),
 			texttest.Phrase(t, "entry.delete", "Hapus"))
 	}
-	if got := s.letters("user_id=3&to=" + friday); got != "late 28, not_yet, no_school, no_school, not_yet" {
+	if got := s.dayMarks("user_id=3&to=" + friday); got != "late 28, not_yet, no_school, no_school, not_yet" {
 		t.Errorf("Monday to Friday: %s", got)
 	}
 }

@@ -72,7 +72,7 @@ func TestLaterFirstDayThatCountsNeedsTheNameOfAClosedMonth(t *testing.T) {
 	}
 
 	s.form(adminID, "/admin/first-day", form+"&closed.2026-11=on", http.StatusSeeOther)
-	s.wantLetters(aniID, monday, "no_school")
+	s.wantDayMarks(aniID, monday, "no_school")
 }
 
 func TestCheckInsOfAMachineNeedTheNameOfAClosedMonth(t *testing.T) {

@@ -317,11 +317,11 @@ func TestClockPageCountsChangedCodesAndFavoursNoAnswer(t *testing.T) {
 	s := newSchool(t)
 	now := attendance.MillisOf(s.clock.Now())
 	s.must(aniID, "POST /checkins", `{"type":"in"}`)
-	shift := attendance.Shift{By: 40 * attendance.MinuteMillis, State: attendance.ShiftOffered}
-	shift.From, shift.Until = now, now+1
+	correction := attendance.TimeCorrection{By: 40 * attendance.MinuteMillis, State: attendance.TimeCorrectionOffered}
+	correction.From, correction.Until = now, now+1
 	if err := s.node.machine.State().Update(func(tx *store.Tx) error {
-		shift.First, shift.Last = tx.Meta().Seq, tx.Meta().Seq
-		return tx.PutShifts([]attendance.Shift{shift})
+		correction.First, correction.Last = tx.Meta().Seq, tx.Meta().Seq
+		return tx.PutTimeCorrections([]attendance.TimeCorrection{correction})
 	}); err != nil {
 		t.Fatal(err)
 	}

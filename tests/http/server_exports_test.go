@@ -42,7 +42,8 @@ func (f *fakeExports) Status(context.Context) ([]report.Status, error) {
 	return []report.Status{{
 		Target: copyName, Kind: "mysql", State: "stopped", Connected: true, Watermark: 40, LagEvents: 2, Lag: 1500 * time.Millisecond,
 		LastError: &report.Failure{At: time.UnixMilli(1_764_000_000_000), Reason: "drift", Detail: "no such column"},
-		Parked:    1, ParkedEvents: []report.ParkedEvent{{Seq: 7, Type: "user.updated", Reason: "no", Attempts: 2}}, Mark: 39, Exported: 40, Batches: 3,
+		Parked:    1, ParkedEvents: []report.ParkedEvent{{Seq: 7, Type: "user.updated", Reason: "no", Attempts: 2}},
+		StoredWatermark: 39, Exported: 40, Batches: 3,
 	}}, nil
 }
 
@@ -193,7 +194,9 @@ func TestOneVerificationAtATime(t *testing.T) {
 type removedWebhook struct{ fakeExports }
 
 func (*removedWebhook) Status(context.Context) ([]report.Status, error) {
-	return []report.Status{{Target: "webhook:old", Kind: report.Webhook, State: report.Unknown, Mark: 4}}, nil
+	return []report.Status{
+		{Target: "webhook:old", Kind: report.Webhook, State: report.Unknown, StoredWatermark: 4},
+	}, nil
 }
 
 func TestRemovedWebhookIsShownAndRetired(t *testing.T) {

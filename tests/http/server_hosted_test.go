@@ -33,7 +33,7 @@ import (
 
 var smp1 = hosting.Hosting{URL: "https://smp1.absen.example.org", Operator: "Pak Dedi, 0811 222"}
 
-const hostedSession = "__Host-hadir_session"
+const hostedSignIn = "__Host-hadir_session"
 
 // hosted returns the school of a world as an operator runs it after a move. Its backups report an error.
 func (w *world) hosted(h hosting.Hosting) *world {
@@ -64,7 +64,7 @@ func (w *world) hosted(h hosting.Hosting) *world {
 	for user, token := range w.token { // A hosted school ends the sessions whose passwords were not checked.
 		key := bytes.Repeat([]byte{7}, 32)
 		if claims, ok := access.OpenToken(token, key); ok {
-			if claims.ID, err = access.NewSessionID(c.Rand, access.Marks{}); err != nil {
+			if claims.ID, err = access.NewSignInID(c.Rand, access.SignInFlags{}); err != nil {
 				w.t.Fatal(err)
 			}
 			moved.token[user] = claims.Sign(key)
@@ -162,7 +162,7 @@ func TestNoRouteShowsAHostedSchoolItsMachine(t *testing.T) {
 	own := newWorld(t)
 	w := own.hosted(smp1)
 	w.node.set(func(n *fakeNode) { n.status = withFullDisk })
-	asAdmin := []string{"Cookie", hostedSession + "=" + w.tokenOf(adminID), "Accept-Language", "en"}
+	asAdmin := []string{"Cookie", hostedSignIn + "=" + w.tokenOf(adminID), "Accept-Language", "en"}
 
 	var lacked int
 	for _, route := range own.api.Routes() {
@@ -197,13 +197,13 @@ func TestCredentialsOfAnotherSchoolOpenNoRoute(t *testing.T) {
 	t.Parallel()
 	neighbour := newWorld(t)
 	neighbour.node.setUp(t, attendance.RotateSecret{Name: "session", Value: bytes.Repeat([]byte{8}, 32)})
-	session := neighbour.tokenOf(adminID)
+	signedIn := neighbour.tokenOf(adminID)
 	script := school{neighbour}.must(adminID, "POST /tokens", `{"name":"Skrip","scope":"api"}`).at("token").(string)
 	w := newWorld(t).hosted(smp1)
 
 	for name, header := range map[string][]string{
-		"cookie":  {"Cookie", hostedSession + "=" + session},
-		"session": {"Authorization", "Bearer " + session},
+		"cookie":  {"Cookie", hostedSignIn + "=" + signedIn},
+		"session": {"Authorization", "Bearer " + signedIn},
 		"token":   {"Authorization", "Bearer " + script},
 		// A neighbour can set a cookie for the whole domain, but none with the prefix.
 		"planted cookie": {"Cookie", "hadir_session=" + w.tokenOf(adminID)},
@@ -229,10 +229,10 @@ func TestPagesOfANeighbourCannotUseTheCookie(t *testing.T) {
 	const neighbour = "https://smp2.absen.example.org"
 	w := newWorld(t).hosted(smp1)
 	set := w.signIn(emails[adminID], testPassword).Cookies()[0]
-	if set.Name != hostedSession || !set.Secure || set.Path != "/" || set.Domain != "" {
+	if set.Name != hostedSignIn || !set.Secure || set.Path != "/" || set.Domain != "" {
 		t.Fatalf("cookie: %v", set)
 	}
-	cookie := hostedSession + "=" + set.Value
+	cookie := hostedSignIn + "=" + set.Value
 
 	for _, route := range w.api.Routes() {
 		if route.Method == http.MethodGet && route.Path != "/api/v1/stream" {
@@ -261,7 +261,7 @@ func TestCookieOfAHostedScreenCountsOnlyOnItsPage(t *testing.T) {
 		t.Fatalf("cookie: %v", paired)
 	}
 
-	both := paired.Name + "=" + paired.Value + "; " + hostedSession + "=" + s.tokenOf(adminID)
+	both := paired.Name + "=" + paired.Value + "; " + hostedSignIn + "=" + s.tokenOf(adminID)
 	wantNone(t, s.wantPage(s.do(0, "GET", "/wall", "", "Cookie", both), http.StatusOK), `name="code"`)
 	s.wantPage(s.do(0, "GET", "/admin", "", "Cookie", both), http.StatusOK)
 }

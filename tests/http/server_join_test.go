@@ -173,14 +173,14 @@ func TestNewServerGetsAFreeName(t *testing.T) {
 	}
 }
 
-func TestServerTokenEndsWithTheSessionsOfItsCreator(t *testing.T) {
+func TestServerTokenEndsWithTheSignInsOfItsCreator(t *testing.T) {
 	t.Parallel()
 	role := func(r attendance.Role) attendance.Body { return attendance.PutUser{UserID: adminID, Role: r} }
 	for name, changes := range map[string][]attendance.Body{
 		"new password": {attendance.SetPassword{UserID: adminID, PasswordHash: "x"}},
-		"own sessions": {attendance.BumpSessionEpoch{UserID: adminID}},
-		"all sessions": {attendance.BumpSessionEpoch{}},
-		"new secret":   {attendance.RotateSecret{Name: attendance.SessionSecret, Value: make([]byte, 32)}},
+		"own sessions": {attendance.BumpSignInEpoch{UserID: adminID}},
+		"all sessions": {attendance.BumpSignInEpoch{}},
+		"new secret":   {attendance.RotateSecret{Name: attendance.SignInSecret, Value: make([]byte, 32)}},
 		"demoted once": {role(attendance.Teacher), role(attendance.Admin)},
 	} {
 		t.Run(name, func(t *testing.T) {

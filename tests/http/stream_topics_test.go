@@ -432,9 +432,9 @@ func TestStreamPermissionsEnd(t *testing.T) {
 		act  func(w *world)
 	}{
 		"deactivated":        {aniID, func(w *world) { w.node.setUp(w.t, attendance.DeactivateUser{UserID: aniID}) }},
-		"signed out":         {aniID, func(w *world) { w.node.setUp(w.t, attendance.BumpSessionEpoch{UserID: aniID}) }},
+		"signed out":         {aniID, func(w *world) { w.node.setUp(w.t, attendance.BumpSignInEpoch{UserID: aniID}) }},
 		"this session ended": {aniID, func(w *world) { w.do(aniID, "DELETE", "/api/v1/session", "") }},
-		"all signed out":     {adminID, func(w *world) { w.node.setUp(w.t, attendance.BumpSessionEpoch{}) }},
+		"all signed out":     {adminID, func(w *world) { w.node.setUp(w.t, attendance.BumpSignInEpoch{}) }},
 		"another password": {teacherID, func(w *world) {
 			w.node.setUp(w.t, attendance.SetPassword{UserID: teacherID, PasswordHash: "$argon2id$x"})
 		}},

@@ -54,8 +54,8 @@ func TestJulyThatWasClosedWithFormerPupilsKeepsThem(t *testing.T) {
 	t.Parallel()
 	s := newJulySchool(t)
 	s.travelTo("2027-08-02")
-	holidays := slices.Repeat([]attendance.Letters{{attendance.NoSchool}}, 11)
-	days := slices.Concat(holidays, make([]attendance.Letters, 20))
+	holidays := slices.Repeat([]attendance.DayCodes{{attendance.NoSchool}}, 11)
+	days := slices.Concat(holidays, make([]attendance.DayCodes, 20))
 	s.node.setUp(t, attendance.PutFact{Content: attendance.Closing{
 		GroupID: 1, Month: in2027(7, 1), Revision: 1, Name: "X-1",
 		Lines: []attendance.Line{{UserID: aniID, Days: days}, {UserID: budiID, Days: days}},
@@ -123,9 +123,9 @@ func TestPupilWhoLeftYesterdayIsNotAbsentToday(t *testing.T) {
 	s := newSchool(t)
 	s.setClock(tuesday, "10:00")
 	s.callRolls(1, tuesday, tuesday, aniID)
-	s.wantLetters(aniID, tuesday, "absent")
+	s.wantDayMarks(aniID, tuesday, "absent")
 	s.form(adminID, "/admin/people/3/active", "active=false&last_day="+monday, http.StatusSeeOther)
-	s.wantLetters(aniID, tuesday, "")
+	s.wantDayMarks(aniID, tuesday, "")
 	s.wantPupilsOn(1, monday, aniID, budiID)
 }
 

@@ -80,7 +80,7 @@ func (s *generator) closeMonth(month attendance.DayRange) {
 	for class := uint64(1); class <= uint64(s.Classes()); class++ {
 		x := attendance.Closing{GroupID: class, Month: month.Since, Revision: 1, Name: s.className(int(class))}
 		for _, id := range s.Members(class, month.Since) {
-			x.Lines = append(x.Lines, attendance.Line{UserID: id, Days: make([]attendance.Letters, month.Len())})
+			x.Lines = append(x.Lines, attendance.Line{UserID: id, Days: make([]attendance.DayCodes, month.Len())})
 		}
 		s.do(attendance.PutFact{Content: x})
 	}

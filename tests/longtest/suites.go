@@ -61,7 +61,7 @@ var All = []Suite{
 		"TestWorkbooksFitTheMemoryOfAHostedSchool").
 		checks("httpapi/pages ui/templates school/bulk school/reports deploy/nginx tests/largeschool " +
 			"tests/http/presstest"),
-	long("forms", "./tests/browser", "TestEveryFormOutlivesItsSession", "TestPagesAtTheEndOfASession").
+	long("forms", "./tests/browser", "TestEveryFormOutlivesItsSignIn", "TestPagesAtTheEndOfASignIn").
 		checks("ui/src ui/templates httpapi/pages/page_signin.go"),
 	long("mornings", "./school/parents/notices", "TestMornings", "TestKeptOpenItemsEqualFreshOnes").
 		checks("school/parents/notices school/gates"),
@@ -110,7 +110,7 @@ var All = []Suite{
 	long("disks", "./cluster ./cluster/raftlog ./tests/compat",
 		"TestPurgesUnderFaultsKeepEveryDecision", "TestPowerLossKeepsTheLog", "TestFlippedBitsAreFound").
 		checks("store cluster/raftlog cluster/snapshot*.go cluster/retention.go internal/fsync"),
-	long("register", "./school/register ./fsm ./tests/schoolday", "TestJudgeMatchesModel",
+	long("register", "./school/register ./fsm ./tests/schoolday", "TestEvaluateMatchesModel",
 		"TestCachedClassListsEqualFreshOnes", "TestCachedAttendanceCodesEqualFreshOnes",
 		"TestIndexesEqualFreshOnesAfterRestoresPruningAndTimeCorrections",
 		"TestNoAttendanceCodeChangesOutsideTheEffectOfAnEvent",
@@ -135,7 +135,7 @@ var All = []Suite{
 	long("failover", "./tests/browser", "TestPageShowsKillFreezeAndLostMajorityAndLosesNothing",
 		"TestPageAtANodeTellsARealFailover").
 		checks("ui/src/stage ui/src/cluster.ts ui/templates/servers_stage.html ui/css/cluster.css demo/*.go " +
-			"demo/front cluster/elections.go cluster/watch.go httpapi/live/cluster.go"),
+			"demo/balancer cluster/elections.go cluster/watch.go httpapi/live/cluster.go"),
 	long("replicas", "./tests/browser", "TestReplicasPageKeepsACutAfterAReloadAndTheRowsOfADeadNode").
 		checks("ui/src/replicas ui/src/replicas.ts ui/templates/servers_replicas.html ui/css/replicas.css " +
 			"ui/css/cluster.css httpapi/pages/servers_replicas.go"),
@@ -159,13 +159,13 @@ var All = []Suite{
 	long("verdict", "./tests/system", "TestHealthStatusAgreesWithACheckInUnderEveryFault").
 		checks("school/site/health school/incomplete cluster/status.go cluster/stall.go cluster/faults"),
 	long("demo", "./cmd/hadir", "TestFullDemoAgreesWithItsSQLCopiesAfterFaults").
-		checks("demo/*.go deploy/deploy.go demo/front demo/proc cmd/hadir/demo.go client/chaos/load"),
+		checks("demo/*.go deploy/deploy.go demo/balancer demo/proc cmd/hadir/demo.go client/chaos/load"),
 	long("resize", "./tests/system", "TestDemoFinishesEachChangeOfItsServersDespiteFaults").
-		checks("demo/*.go demo/front demo/proc cluster/admission.go cluster/promotion.go cluster/removal.go"),
+		checks("demo/*.go demo/balancer demo/proc cluster/admission.go cluster/promotion.go cluster/removal.go"),
 	long("receipts", "./tests/system", "TestPhonesCountAtTheirFirstReceiptInEveryOrderOfReturn").
 		checks("queue/*.go fsm/copy.go store/copies.go store/outbox.go"),
 	long("chaos", "./tests/system", "TestChaos").set("RACE=1").
-		checks("client/chaos demo/front demo/proc cluster queue"),
+		checks("client/chaos demo/balancer demo/proc cluster queue"),
 
 	call("simulation", "simulation", "SIMULATE=90s").
 		checks("cluster fsm store queue tests/simulation"),

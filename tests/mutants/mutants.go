@@ -286,7 +286,10 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "drop-ignores-marks", breaks: "events are deleted that an export target needs again after its mark was lowered",
-		edits: []edit{{drop, "through = min(through, mark-min(mark, t.params.ExportMargin))", "through = max(through, mark-mark)"}},
+		edits: []edit{{
+			drop, "through = min(through, watermark-min(watermark, t.params.ExportMargin))",
+			"through = max(through, watermark-watermark)",
+		}},
 		pkgs:  storeTests,
 	},
 	{
@@ -526,12 +529,12 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "api-token-survives-role", breaks: "the API token of a former administrator stays valid",
-		edits: []edit{{"fsm/apitoken.go", "u.Role != attendance.Admin || u.SessionEpoch", "u.SessionEpoch"}},
-		pkgs:  fsmTests, run: "TestAPITokenEndsWithItsOwnersPermissionsOrSessions",
+		edits: []edit{{"fsm/apitoken.go", "u.Role != attendance.Admin || u.SignInEpoch", "u.SignInEpoch"}},
+		pkgs:  fsmTests, run: "TestAPITokenEndsWithItsOwnersPermissionsOrSignIns",
 	},
 	{
 		name: "guardian-outlives-link", breaks: "a guardian's device works after its link or number is replaced",
-		edits: []edit{{"fsm/link.go", " && link.Session(g.Phone) == s.Session", " && link.UserID != 0"}},
+		edits: []edit{{"fsm/link.go", " && link.SignIn(g.Phone) == s.SignIn", " && link.UserID != 0"}},
 		pkgs:  fsmTests, run: "TestRequestOfAGuardianNeedsTheLinkAndTheNumber",
 	},
 	{
@@ -542,7 +545,7 @@ var mutants = append([]mutant{
 	{
 		name: "sender-unchecked", breaks: "a deactivated administrator writes through a node that is behind",
 		edits: []edit{{"fsm/sender.go", "if a.Sender != (attendance.Sender{}) {", "if false {"}},
-		pkgs:  fsmTests, run: "TestChangeNeedsTheSessionAndRoleOfItsSender", simulated: true,
+		pkgs:  fsmTests, run: "TestChangeNeedsTheSignInAndRoleOfItsSender", simulated: true,
 	},
 	{
 		name: "action-unconfirmed", breaks: "a deactivated administrator restores through a node that is behind",
@@ -599,8 +602,8 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "own-phone-deleted", breaks: "pupils make a friend's phone their own",
-		edits: []edit{{"fsm/people.go", "attendance.SessionsEnded && !a.sentBy(id)", "attendance.SessionsEnded"}},
-		pkgs:  fsmTests, run: "TestOnlyAnotherUserDeletesThePhonesByEndingSessions",
+		edits: []edit{{"fsm/people.go", "attendance.SignInsEnded && !a.sentBy(id)", "attendance.SignInsEnded"}},
+		pkgs:  fsmTests, run: "TestOnlyAnotherUserDeletesThePhonesByEndingSignIns",
 	},
 
 	// Progress and strong reads.
@@ -857,7 +860,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "backup-unplugged", breaks: "the mount point of an unplugged disk silently takes the backups",
-		edits: []edit{{"jobs/backup/place.go", "os.Lstat(filepath.Join(p.Dir, p.Mark))", "os.Lstat(p.Dir)"}},
+		edits: []edit{{"jobs/backup/place.go", "os.Lstat(filepath.Join(p.Dir, p.Marker))", "os.Lstat(p.Dir)"}},
 		pkgs:  []string{"./jobs/backup"},
 	},
 	{

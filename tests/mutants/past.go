@@ -11,8 +11,8 @@ var pastMutants = []mutant{
 		edits: []edit{{"school/register/past/events.go", " && after == before", " && (after == before || true)"}},
 		pkgs:  []string{"./school/register/past"}, run: "TestEventDiscardsOnlyTheDaysThatItMayChange",
 	},
-	pastMutant("late-roll-unseen", "a roll call from paper leaves unknown letters in the reports",
-		"attendance/effect.go", "NamedGroups(), Days: c.Days(), Letters: true", "NamedGroups(), Days: c.Days()"),
+	pastMutant("late-roll-unseen", "a roll call from paper leaves unknown codes in the reports",
+		"attendance/effect.go", "NamedGroups(), Days: c.Days(), Codes: true", "NamedGroups(), Days: c.Days()"),
 	pastMutant("today-is-kept", "a pupil who never comes stays awaited in the reports",
 		"school/register/past/index.go", "min(today-reach, days.Until)", "min(today+1, days.Until)"),
 	{

@@ -144,23 +144,23 @@ func TestTimeCorrectionGivesBothDaysTheirAttendanceCodes(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			p := newPlay(t, c.group, c.monday+"; 16:20")
-			shift := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
-			shift.From, shift.By = p.Now(), p.zone.At(p.day+1, started)-p.zone.At(p.day, stopped)
-			start := attendance.ClockRun{First: shift.First, Began: p.Now(), After: p.Now(), IsStart: true}
+			correction := attendance.TimeCorrection{First: p.Meta().Seq + 1, State: attendance.TimeCorrectionRunning}
+			correction.From, correction.By = p.Now(), p.zone.At(p.day+1, started)-p.zone.At(p.day, stopped)
+			start := attendance.ClockRun{First: correction.First, Began: p.Now(), After: p.Now(), IsStart: true}
 			p.Do(attendance.PutClockRun{ClockRun: start})
 			p.run(c.tuesday, stopped-started)
 			p.sendMessages()
 
-			shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+			correction.Last, correction.Until = p.Meta().Seq, p.Now()+1
 			p.day++
-			p.jumpTo(p.now() + minute(shift.By.Duration()/time.Minute))
-			offer := shift
-			offer.State = attendance.ShiftOffered
-			p.Do(attendance.PutShift{Shift: offer})
+			p.jumpTo(p.now() + minute(correction.By.Duration()/time.Minute))
+			offer := correction
+			offer.State = attendance.TimeCorrectionOffered
+			p.Do(attendance.PutTimeCorrection{TimeCorrection: offer})
 			p.sendMessages()
 			p.run(c.afterwards, 0)
 			for range 2 { // A repetition changes nothing.
-				p.Do(attendance.PutShift{Shift: shift})
+				p.Do(attendance.PutTimeCorrection{TimeCorrection: correction})
 			}
 
 			p.sendMessages()
@@ -173,7 +173,7 @@ func TestTimeCorrectionGivesBothDaysTheirAttendanceCodes(t *testing.T) {
 			p.jumpTo(18 * 60)
 			p.day--
 			for _, want := range c.want {
-				if got := p.allLetters(); got != want {
+				if got := p.allCodes(); got != want {
 					t.Errorf("%s has %s, want %s", p.day, got, want)
 				}
 				p.day++
@@ -186,15 +186,17 @@ func TestTimeCorrectionGivesBothDaysTheirAttendanceCodes(t *testing.T) {
 func TestTimeCorrectionKeepsTheLastAnswerForAPupilWithACardOnTheWrongDay(t *testing.T) {
 	t.Parallel()
 	p := newPlay(t, of(8), "06:40 in a-h; 06:50")
-	shift := attendance.Shift{First: p.Meta().Seq + 1, By: attendance.DayMillis, State: attendance.ShiftRunning}
-	shift.From = p.Now()
+	correction := attendance.TimeCorrection{
+		First: p.Meta().Seq + 1, By: attendance.DayMillis, State: attendance.TimeCorrectionRunning,
+	}
+	correction.From = p.Now()
 	p.run("07:02 roll a=A b=A; 07:04 roll a=H", 0)
-	shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+	correction.Last, correction.Until = p.Meta().Seq, p.Now()+1
 
 	p.day++
 	p.jumpTo(18 * 60)
-	p.Do(attendance.PutShift{Shift: shift})
-	if got, want := p.allLetters(), "H A H H H H H H"; got != want {
+	p.Do(attendance.PutTimeCorrection{TimeCorrection: correction})
+	if got, want := p.allCodes(), "H A H H H H H H"; got != want {
 		t.Errorf("Tuesday has %s, want %s", got, want)
 	}
 }
@@ -208,15 +210,17 @@ func TestTimeCorrectionDoesNotMoveTheWinnerOfAConflict(t *testing.T) {
 	kept := p.keep(p.begin(fmt.Sprintf("/groups/%d/roll-call", p.id), nil, e), e.by)
 	p.run("07:10 roll all a=A; 07:20", 0)
 
-	shift := attendance.Shift{First: p.Meta().Seq + 1, By: attendance.DayMillis, State: attendance.ShiftRunning}
-	shift.From = p.Now()
+	correction := attendance.TimeCorrection{
+		First: p.Meta().Seq + 1, By: attendance.DayMillis, State: attendance.TimeCorrectionRunning,
+	}
+	correction.From = p.Now()
 	p.send(kept)
-	shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+	correction.Last, correction.Until = p.Meta().Seq, p.Now()+1
 
 	p.jumpTo(42 * 60)
-	p.Do(attendance.PutShift{Shift: shift})
+	p.Do(attendance.PutTimeCorrection{TimeCorrection: correction})
 	for _, want := range []string{"A H H H H H H H", "? H H H H H H H"} {
-		if got := p.allLetters(); got != want {
+		if got := p.allCodes(); got != want {
 			t.Errorf("%s has %s, want %s", p.day, got, want)
 		}
 		p.day++
@@ -229,15 +233,17 @@ func TestTimeCorrectionKeepsATeachersMarksOfPupilsWhomARequestOmits(t *testing.T
 	p := newPlay(t, of(8), "07:10 roll all a=A; 07:12")
 	p.day++
 	p.jumpTo(7*60 + 12)
-	shift := attendance.Shift{First: p.Meta().Seq + 1, By: -attendance.DayMillis, State: attendance.ShiftRunning}
-	shift.From = p.Now()
+	correction := attendance.TimeCorrection{
+		First: p.Meta().Seq + 1, By: -attendance.DayMillis, State: attendance.TimeCorrectionRunning,
+	}
+	correction.From = p.Now()
 	p.run("07:14 marks a=H", 0)
-	shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+	correction.Last, correction.Until = p.Meta().Seq, p.Now()+1
 
 	p.jumpTo(18 * 60)
-	p.Do(attendance.PutShift{Shift: shift})
+	p.Do(attendance.PutTimeCorrection{TimeCorrection: correction})
 	p.day--
-	if got, want := p.allLetters(), "H H H H H H H H"; got != want {
+	if got, want := p.allCodes(), "H H H H H H H H"; got != want {
 		t.Errorf("Monday has %s, want %s", got, want)
 	}
 	all, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (attendance.Observations, error) {
@@ -265,17 +271,17 @@ func TestTimeCorrectionLeavesAChangeOfTheTopicWithItsLesson(t *testing.T) {
 		{"07:20", []string{"16:45 L1 all b=A", topic}, []int{0}, `[[] ["Fractions"]]`},
 	} {
 		p := newPlay(t, of(8), c.monday+"; 16:20")
-		var shifts []attendance.Shift
+		var corrections []attendance.TimeCorrection
 		for _, step := range c.steps {
-			s := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
+			s := attendance.TimeCorrection{First: p.Meta().Seq + 1, State: attendance.TimeCorrectionRunning}
 			s.From, s.By = p.Now(), p.zone.At(p.day+1, 6*60+40)-p.zone.At(p.day, 16*60+20)
 			p.run(step, 0)
 			s.Last, s.Until = p.Meta().Seq, p.Now()+1
-			shifts = append(shifts, s)
+			corrections = append(corrections, s)
 		}
 		p.jumpTo(42 * 60)
 		for _, i := range c.order {
-			p.Do(attendance.PutShift{Shift: shifts[i]})
+			p.Do(attendance.PutTimeCorrection{TimeCorrection: corrections[i]})
 		}
 
 		if got := fmt.Sprintf("%q", [][]string{p.topics(p.day), p.topics(p.day + 1)}); got != c.want {
@@ -304,13 +310,13 @@ func TestTimeCorrectionGivesATimeToARollCallThatSeemedToBeFromPaper(t *testing.T
 	t.Parallel()
 	const ahead = 8 * time.Hour
 	p := newPlay(t, of(8), "06:40")
-	shift := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
-	shift.From, shift.By = p.Now(), -attendance.Millis(ahead.Milliseconds())
+	correction := attendance.TimeCorrection{First: p.Meta().Seq + 1, State: attendance.TimeCorrectionRunning}
+	correction.From, correction.By = p.Now(), -attendance.Millis(ahead.Milliseconds())
 	p.run("07:05 roll all a=A", minute(ahead/time.Minute))
-	shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+	correction.Last, correction.Until = p.Meta().Seq, p.Now()+1
 
 	p.Clock.Advance(-ahead)
-	p.Do(attendance.SetClock{Clock: p.Now()}, attendance.PutShift{Shift: shift})
+	p.Do(attendance.SetClock{Clock: p.Now()}, attendance.PutTimeCorrection{TimeCorrection: correction})
 	all, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (attendance.Observations, error) {
 		return s.Observations(p.ids["a"], p.day.Only())
 	})
@@ -323,8 +329,8 @@ func TestTimeCorrectionGivesATimeToARollCallThatSeemedToBeFromPaper(t *testing.T
 func TestTimeCorrectionKeepsTheTimeOfFormsThatHaveWaited(t *testing.T) {
 	t.Parallel()
 	p := newPlay(t, of(8), "06:40")
-	shift := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
-	shift.From, shift.By = p.Now(), 15*attendance.MinuteMillis
+	correction := attendance.TimeCorrection{First: p.Meta().Seq + 1, State: attendance.TimeCorrectionRunning}
+	correction.From, correction.By = p.Now(), 15*attendance.MinuteMillis
 
 	e := entry{by: p.homeroom, ticksAll: true}
 	p.jumpTo(7*60 + 19)
@@ -335,9 +341,9 @@ func TestTimeCorrectionKeepsTheTimeOfFormsThatHaveWaited(t *testing.T) {
 	p.send(roll)
 	p.send(lesson)
 
-	shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+	correction.Last, correction.Until = p.Meta().Seq, p.Now()+1
 	p.jumpTo(12 * 60)
-	p.Do(attendance.PutShift{Shift: shift})
+	p.Do(attendance.PutTimeCorrection{TimeCorrection: correction})
 	all, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (attendance.Observations, error) {
 		return s.Observations(p.ids["a"], p.day.Only())
 	})
@@ -350,19 +356,21 @@ func TestTimeCorrectionKeepsTheTimeOfFormsThatHaveWaited(t *testing.T) {
 func TestTimeCorrectionOfTwoDaysGivesEachDayItsRollCallAndLesson(t *testing.T) {
 	t.Parallel()
 	p := newPlay(t, of(8), "06:40")
-	shift := attendance.Shift{First: p.Meta().Seq + 1, By: attendance.DayMillis, State: attendance.ShiftRunning}
-	shift.From = p.Now()
+	correction := attendance.TimeCorrection{
+		First: p.Meta().Seq + 1, By: attendance.DayMillis, State: attendance.TimeCorrectionRunning,
+	}
+	correction.From = p.Now()
 	for _, steps := range []string{"07:05 roll all a=A; 07:20 L1", "07:05 roll all b=A; 07:20 L1"} {
 		p.run(steps, 0)
 		p.day++
 	}
-	shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+	correction.Last, correction.Until = p.Meta().Seq, p.Now()+1
 	p.jumpTo(18 * 60)
-	p.Do(attendance.PutShift{Shift: shift})
+	p.Do(attendance.PutTimeCorrection{TimeCorrection: correction})
 
 	p.day -= 2
 	for i, want := range []string{"? ? ? ? ? ? ? ?", "A H H H H H H H", "H A H H H H H H"} {
-		if got, lessons := p.allLetters(), len(p.lessons(p.class)); got != want || lessons != min(i, 1) {
+		if got, lessons := p.allCodes(), len(p.lessons(p.class)); got != want || lessons != min(i, 1) {
 			t.Errorf("%s has %s and %d lessons, want %s", p.day, got, lessons, want)
 		}
 		p.day++
@@ -373,19 +381,22 @@ func TestTimeCorrectionsOfARollCallThatWasSavedAcrossARestartWorkInAnyOrder(t *t
 	t.Parallel()
 	for _, order := range [][2]int{{0, 1}, {1, 0}} {
 		p := newPlay(t, of(8), "07:10 roll all a=A; 16:20")
-		var shifts [2]attendance.Shift
+		var corrections [2]attendance.TimeCorrection
 		for i, steps := range []string{"16:45 roll a=H b=never", "16:47 roll b=H c=never"} {
-			s := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
+			s := attendance.TimeCorrection{First: p.Meta().Seq + 1, State: attendance.TimeCorrectionRunning}
 			s.From, s.By = p.Now(), p.zone.At(p.day+1, 6*60+40)-p.zone.At(p.day, 16*60+20)
 			p.run(steps, 0)
 			s.Last, s.Until = p.Meta().Seq, p.Now()+1
-			shifts[i] = s
+			corrections[i] = s
 		}
 		p.jumpTo(42 * 60)
-		p.Do(attendance.PutShift{Shift: shifts[order[0]]}, attendance.PutShift{Shift: shifts[order[1]]})
+		p.Do(
+			attendance.PutTimeCorrection{TimeCorrection: corrections[order[0]]},
+			attendance.PutTimeCorrection{TimeCorrection: corrections[order[1]]},
+		)
 
 		for _, want := range []string{"A H H H H H H H", "H H A H H H H H"} {
-			if got := p.allLetters(); got != want {
+			if got := p.allCodes(); got != want {
 				t.Errorf("order %v: %s has %s, want %s", order, p.day, got, want)
 			}
 			p.day++
@@ -397,14 +408,14 @@ func TestTimeCorrectionMovesADepartureAndLeavesAClosedMonth(t *testing.T) {
 	t.Parallel()
 	for isClosed, want := range map[bool]minute{false: 8 * 60, true: 11 * 60} {
 		p := newPlay(t, of(8), "06:50 in a-h; 10:30")
-		shift := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
-		shift.From, shift.By = p.Now(), -3*attendance.HourMillis
+		correction := attendance.TimeCorrection{First: p.Meta().Seq + 1, State: attendance.TimeCorrectionRunning}
+		correction.From, correction.By = p.Now(), -3*attendance.HourMillis
 		p.run("11:00 sent_home a", 0)
-		shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+		correction.Last, correction.Until = p.Meta().Seq, p.Now()+1
 		if isClosed {
 			p.sign(p.ids["b"], "?")
 		}
-		p.Do(attendance.PutShift{Shift: shift})
+		p.Do(attendance.PutTimeCorrection{TimeCorrection: correction})
 
 		f, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (attendance.Fact, error) {
 			return s.Fact(attendance.NoteFact, 1)
@@ -429,11 +440,11 @@ func (p *play) run(script string, ahead minute) {
 	}
 }
 
-func (p *play) allLetters() string {
-	letters := p.letters(p.class)
+func (p *play) allCodes() string {
+	codes := p.codes(p.class)
 	var all []string
 	for _, id := range p.members {
-		all = append(all, letters[id])
+		all = append(all, codes[id])
 	}
 	return strings.Join(all, " ")
 }

@@ -47,7 +47,7 @@ func (s *term) checkEntries(c class, random *rand.Rand) {
 	}
 
 	for _, kind := range kinds {
-		before := s.letters(c)
+		before := s.codes(c)
 		pupil := oneOf(random, c.members...)
 		switch kind {
 		case "note":
@@ -63,7 +63,7 @@ func (s *term) checkEntries(c class, random *rand.Rand) {
 			s.correct(pupil, "in", "none")
 		}
 
-		after := s.letters(c)
+		after := s.codes(c)
 		delete(before, pupil)
 		delete(after, pupil)
 		if !maps.Equal(before, after) {
@@ -143,13 +143,13 @@ func (s *term) outcomes(class int) []string {
 // results returns the attendance code and the marks of each seat.
 func (s *term) results(class int) (all []string) {
 	c := s.classes[class]
-	letters, lessons := s.letters(c), s.lessons(c)
+	codes, lessons := s.codes(c), s.lessons(c)
 	for _, id := range c.members {
 		var marks []string
 		for _, slot := range slotsOfDay {
 			marks = append(marks, lessons[slot.subject].marks[id])
 		}
-		all = append(all, fmt.Sprintf("%s with the marks %q", letters[id], marks))
+		all = append(all, fmt.Sprintf("%s with the marks %q", codes[id], marks))
 	}
 	return all
 }
@@ -173,12 +173,12 @@ func TestOrderOfNoteAndObservationMakesNoDifference(t *testing.T) {
 
 				steps := fmt.Sprintf("%s%s08:49 %s m-H=H; %s15:00", &before, cards, form, &after)
 				p := newPlay(t, of(len(seats)), steps)
-				letters, marks := p.letters(p.class), p.lessons(p.class)["L2"].marks
+				codes, marks := p.codes(p.class), p.lessons(p.class)["L2"].marks
 				for i, note := range notes {
 					first, second := p.members[2*i], p.members[2*i+1]
-					if letters[first] != letters[second] || marks[first] != marks[second] {
+					if codes[first] != codes[second] || marks[first] != marks[second] {
 						t.Errorf("leave %s: letter and mark are %s %s with the note first, and otherwise %s %s",
-							note, letters[first], marks[first], letters[second], marks[second])
+							note, codes[first], marks[first], codes[second], marks[second])
 					}
 				}
 			})

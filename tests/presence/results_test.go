@@ -20,8 +20,8 @@ func codeOf(letter string) string {
 	panic("no code has the letter " + letter)
 }
 
-// letters returns the day's attendance codes by member, one for each session.
-func (s *school) letters(c class) map[uint64]string {
+// codes returns the day's attendance codes by member, one for each session.
+func (s *school) codes(c class) map[uint64]string {
 	s.T.Helper()
 	var days struct {
 		Items []struct {
@@ -31,13 +31,13 @@ func (s *school) letters(c class) map[uint64]string {
 	}
 	s.call(s.admin, fmt.Sprintf("GET /days?group_id=%d&date=%s", c.id, s.day), nil, &days)
 
-	letters := make(map[uint64]string)
+	codes := make(map[uint64]string)
 	for _, d := range days.Items {
 		for _, session := range d.Sessions {
-			letters[d.User] += letterOf[session.Code]
+			codes[d.User] += letterOf[session.Code]
 		}
 	}
-	return letters
+	return codes
 }
 
 // storedLesson has the marks of a lesson by pupil. An unsure one ends with "?".

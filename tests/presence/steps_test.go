@@ -287,7 +287,7 @@ func (p *play) noteQuestion(e entry, hasAsked bool) {
 // release signs only the codes that its own rules compute.
 func (p *play) sign(id uint64, letter string) {
 	month := p.day.Month().Since
-	line := attendance.Line{UserID: id, Days: make([]attendance.Letters, month.Month().Len())}
+	line := attendance.Line{UserID: id, Days: make([]attendance.DayCodes, month.Month().Len())}
 	line.Days[p.day-month][0] = map[string]attendance.Code{"A": attendance.Absent, "?": attendance.Unknown}[letter]
 
 	p.closing = attendance.Closing{
@@ -311,7 +311,7 @@ func (p *play) teach(teacher uint64, fromHome bool) {
 // for an open item, and during the first session "inside" and "look".
 func (p *play) outcome(seat string, subjects ...string) string {
 	id := p.ids[seat]
-	words := []string{p.letters(p.class)[id]}
+	words := []string{p.codes(p.class)[id]}
 	for _, subject := range subjects {
 		words = append(words, subject+"="+p.lessons(p.class)[subject].marks[id])
 	}

@@ -168,12 +168,12 @@ func (s *term) checkMessages(w *world) {
 	s.T.Helper()
 	held := s.held()
 	for class, c := range s.classes {
-		letters := s.letters(c)
+		codes := s.codes(c)
 		for seat, id := range c.members {
 			messages := s.messages(id)
 			isTold := slices.Equal(messages, []string{"told"})
-			if isAbsent := letters[id] == "A"; isAbsent != (isTold || held[id]) {
-				s.fail(w, class, seat, "%s with the messages %q, held: %t", letters[id], messages, held[id])
+			if isAbsent := codes[id] == "A"; isAbsent != (isTold || held[id]) {
+				s.fail(w, class, seat, "%s with the messages %q, held: %t", codes[id], messages, held[id])
 			}
 		}
 	}
@@ -224,9 +224,9 @@ func (w *world) hasTurnout(class int) bool {
 	return 4*count >= 3*classSizes[class]
 }
 
-// possibleLetters returns the attendance codes that a child may have, given what the adults and the gate have passed
+// possibleCodes returns the attendance codes that a child may have, given what the adults and the gate have passed
 // on.
-func possibleLetters(c child, e evidence) string {
+func possibleCodes(c child, e evidence) string {
 	switch {
 	case c.right == "S" || c.right == "D":
 		return c.right
@@ -248,24 +248,24 @@ func possibleLetters(c child, e evidence) string {
 
 func (s *term) checkTruth(w *world, class int, sum *tally) {
 	s.T.Helper()
-	letters, lessons := s.letters(s.classes[class]), s.lessons(s.classes[class])
+	codes, lessons := s.codes(s.classes[class]), s.lessons(s.classes[class])
 	for seat, id := range s.classes[class].members {
 		c, e := w.children[class][seat], w.evidenceOf(class, seat)
-		letter := letters[id]
-		if want := possibleLetters(c, e); len(letter) != 1 || !strings.Contains(want, letter) {
-			s.fail(w, class, seat, "the letter is %q, want one of %s", letter, want)
+		code := codes[id]
+		if want := possibleCodes(c, e); len(code) != 1 || !strings.Contains(want, code) {
+			s.fail(w, class, seat, "the letter is %q, want one of %s", code, want)
 		}
 		if messages := s.messages(id); e.isOnTime && c.came == onTime && w.power != "buffered" && messages != nil {
 			s.fail(w, class, seat, "the messages are %q despite a punctual card", messages)
 		}
 
 		isSilence := w.power == "dies" || w.power == "cut" || isCardless(class, seat)
-		if isSilence && letter == "A" && !e.isMarked {
+		if isSilence && code == "A" && !e.isMarked {
 			s.fail(w, class, seat, "A although neither the gate nor a teacher could know")
 		}
 		isTruant := c.name == "truant" && !e.isGuessed && !isCardless(class, seat)
-		if isTruant && w.power == "on" && w.hasTurnout(class) && letter != "A" {
-			s.fail(w, class, seat, "%s on a day without a fault", letter)
+		if isTruant && w.power == "on" && w.hasTurnout(class) && code != "A" {
+			s.fail(w, class, seat, "%s on a day without a fault", code)
 		}
 
 		falseSkips := 0
@@ -281,11 +281,11 @@ func (s *term) checkTruth(w *world, class int, sum *tally) {
 				s.fail(w, class, seat, "B in lesson %d, which she has not skipped", i)
 			case c.hasSkipped(i) && e.isOnTime && e.missedIn[i] && mark != "B":
 				s.fail(w, class, seat, "%q in lesson %d, which she has skipped", mark, i)
-			case (mark == "H" || mark == "T" || strings.HasPrefix(mark, "B")) && (letter == "A" || letter == "?"):
-				s.fail(w, class, seat, "%s in lesson %d, and the letter %s", mark, i, letter)
+			case (mark == "H" || mark == "T" || strings.HasPrefix(mark, "B")) && (code == "A" || code == "?"):
+				s.fail(w, class, seat, "%s in lesson %d, and the letter %s", mark, i, code)
 			}
 		}
-		sum.add(c, letter, falseSkips, slices.Contains(s.messages(id), "told"))
+		sum.add(c, code, falseSkips, slices.Contains(s.messages(id), "told"))
 	}
 }
 
@@ -301,12 +301,12 @@ type tally struct {
 	falseMessages        int // "absent" about a pupil who had come by 08:00
 }
 
-func (x *tally) add(c child, letter string, falseSkips int, isTold bool) {
+func (x *tally) add(c child, code string, falseSkips int, isTold bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 
 	x.all++
-	if letter == "?" {
+	if code == "?" {
 		x.unknown++
 	}
 	if c.right == "A" {
@@ -315,17 +315,17 @@ func (x *tally) add(c child, letter string, falseSkips int, isTold bool) {
 	} else {
 		x.skips += falseSkips
 	}
-	if c.right == "A" && letter != "A" {
+	if c.right == "A" && code != "A" {
 		x.missed++
 	}
 	if c.right != "H" && c.right != "T" {
 		return
 	}
 	x.atSchool++
-	if letter == "A" {
+	if code == "A" {
 		x.falseAbsences++
 	}
-	if letter == "T" && c.right == "H" {
+	if code == "T" && c.right == "H" {
 		x.falseLates++
 	}
 	if isTold && c.came <= 8*60 {

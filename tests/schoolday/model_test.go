@@ -1,4 +1,4 @@
-// Package schoolday_test compares attendance.Judge with the reference model judge.py on 5,000 generated days, or on
+// Package schoolday_test compares attendance.Evaluate with the reference model judge.py on 5,000 generated days, or on
 // 200,000 days as a long test.
 //
 //	HADIR_TEST_REQUIRE=python  fail without python3 instead of skipping the test
@@ -68,11 +68,11 @@ type mark struct {
 	Code               attendance.Code
 	Late, Early, Leave attendance.Minute
 	Came, Went, Called int
-	Due                int // Verdict.NextChange, in the first session that is not yet decided
+	Due                int // DayResult.NextChange, in the first session that is not yet decided
 	Flags              []string
 }
 
-func TestJudgeMatchesModel(t *testing.T) {
+func TestEvaluateMatchesModel(t *testing.T) {
 	needs.Programs(t, "python", "python3")
 	rounds := 1
 	if longtest.Enabled(t) {
@@ -91,7 +91,7 @@ func compareWithModel(t *testing.T, g generator) {
 	seen := make(map[string]int)
 	samples := some(5_000, g.sample)
 	for i, want := range runModel(t, samples) {
-		if got := g.judge(samples[i]); !reflect.DeepEqual(got, want) {
+		if got := g.evaluate(samples[i]); !reflect.DeepEqual(got, want) {
 			t.Fatalf("Judge: %+v\nmodel: %+v\nfacts: %+v", got, want, samples[i])
 		}
 		for _, m := range want {
@@ -280,15 +280,15 @@ func (g *generator) sample() sample {
 	return s
 }
 
-func enter[C attendance.Content](f *attendance.JudgeInput, all []C) {
+func enter[C attendance.Content](f *attendance.EvalInput, all []C) {
 	for _, c := range all {
 		f.Entered = append(f.Entered, attendance.Fact{Content: c})
 	}
 }
 
-// judge returns the marks of attendance.Judge in a random time zone. Like the store, it passes only the check-ins within
-// Facts.Reach.
-func (g *generator) judge(s sample) []mark {
+// evaluate returns the marks of attendance.Evaluate in a random time zone. Like the store, it passes only the check-ins
+// within Facts.Reach.
+func (g *generator) evaluate(s sample) []mark {
 	offset, within := pick(g, -600, 0, 345, 420), pick(g, 0, 59_999)
 	millis := func(minute int) attendance.Millis { return attendance.Millis((minute-offset)*60_000 + within) }
 	minute := func(t attendance.Millis) int {
@@ -297,7 +297,7 @@ func (g *generator) judge(s sample) []mark {
 		}
 		return int(t)/60_000 + offset
 	}
-	f := attendance.JudgeInput{Groups: make(map[uint64]attendance.DaySet)}
+	f := attendance.EvalInput{Groups: make(map[uint64]attendance.DaySet)}
 	f.Departments, f.CountsFrom = s.Departments, s.CountsFrom
 	f.Zone.Changes = []attendance.ZoneChange{{OffsetS: int32(60 * offset)}}
 	for _, m := range s.Memberships {
@@ -348,8 +348,8 @@ func (g *generator) judge(s sample) []mark {
 	}
 	f.Observations.Sort()
 	marks := []mark{}
-	verdict := attendance.Judge(f, s.Day, millis(s.AsOf))
-	for _, m := range verdict.Marks {
+	result := attendance.Evaluate(f, s.Day, millis(s.AsOf))
+	for _, m := range result.Marks {
 		flags := (m.Flags &^ attendance.Offline).Names()
 		slices.Sort(flags)
 		marks = append(marks, mark{
@@ -358,7 +358,7 @@ func (g *generator) judge(s sample) []mark {
 		})
 	}
 	if i := slices.IndexFunc(marks, func(m mark) bool { return m.Code == attendance.NotYet }); i >= 0 {
-		marks[i].Due = minute(verdict.NextChange)
+		marks[i].Due = minute(result.NextChange)
 	}
 	return marks
 }

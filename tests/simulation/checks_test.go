@@ -31,7 +31,7 @@ var (
 	errWrongTime       = errors.New("wrong time")
 	errMoved           = errors.New("moved without a person or a time source")
 	errMixedOffer      = errors.New("an offer mixes right and wrong times")
-	errWrongLetter     = errors.New("wrong letter")
+	errWrongCode       = errors.New("wrong letter")
 	errStopped         = errors.New("a right clock has stopped the school")
 	errDayChanged      = errors.New("stored days have changed")
 	errElections       = errors.New("too many elections")

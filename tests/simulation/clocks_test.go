@@ -126,7 +126,7 @@ func startAhead(w *world, machines []*machine) error {
 	for _, m := range machines {
 		m.offset.Store(0)
 	}
-	return w.awaitShifts(machines[0])
+	return w.awaitTimeCorrections(machines[0])
 }
 
 func standStill(w *world, machines []*machine) error {
@@ -143,12 +143,12 @@ func standStill(w *world, machines []*machine) error {
 	if err := w.tellTime(machines[0]); err != nil {
 		return err
 	}
-	return w.awaitShifts(machines[0])
+	return w.awaitTimeCorrections(machines[0])
 }
 
-// awaitShifts waits until a time correction has ended and none is left. An administrator accepts the proposed
+// awaitTimeCorrections waits until a time correction has ended and none is left. An administrator accepts the proposed
 // corrections.
-func (w *world) awaitShifts(m *machine) error {
+func (w *world) awaitTimeCorrections(m *machine) error {
 	since := attendance.MillisOf(w.now()) - params().Skew
 	ended := func(e attendance.Event) bool {
 		note, _ := e.Detail.(attendance.AuditNote)
@@ -156,15 +156,16 @@ func (w *world) awaitShifts(m *machine) error {
 	}
 	return w.awaitEach([]*machine{m}, "the wrong times are shifted", func(p *process) bool {
 		var h history
-		var open []attendance.Shift
+		var open []attendance.TimeCorrection
 		err := p.view(func(tx *store.ReadTx) (err error) {
-			open, err = tx.Shifts()
+			open, err = tx.TimeCorrections()
 			return errors.Join(err, h.loadEvents(tx))
 		})
 		for _, s := range open {
-			if s.State == attendance.ShiftOffered {
-				s.State = attendance.ShiftRunning
-				_, _ = w.send(p, w.command(user(head), attendance.PutShift{Shift: s})) // It stays proposed.
+			if s.State == attendance.TimeCorrectionOffered {
+				s.State = attendance.TimeCorrectionRunning
+				// It stays proposed.
+				_, _ = w.send(p, w.command(user(head), attendance.PutTimeCorrection{TimeCorrection: s}))
 			}
 		}
 		return err == nil && len(open) == 0 && slices.ContainsFunc(h.events, ended)
@@ -249,7 +250,7 @@ func storedDays(tx *store.ReadTx) (text string, err error) {
 			return "", err
 		}
 		for day := past.Since; day < past.Until; day++ {
-			for _, m := range attendance.Judge(facts, day, attendance.MillisOf(midnight)).Marks {
+			for _, m := range attendance.Evaluate(facts, day, attendance.MillisOf(midnight)).Marks {
 				text += fmt.Sprint(id, " ", day, " ", m.Code, "; ")
 			}
 		}

@@ -43,16 +43,16 @@ func (d dated) String() string {
 
 // offer is a proposed time correction as the administrator understands it.
 type offer struct {
-	admin.ShiftOffer
+	admin.TimeCorrectionOffer
 	earliest dated   // has the earliest time on the page; without such an event, it is the first that counts
 	moved    []dated // by the true answer, and counts
 }
 
 // readOffer compares a proposed correction with the truth. What it moves depends on the answer: a device with its own
 // clock stays if that confirms the answer.
-func (w *world) readOffer(tx *store.ReadTx, shown admin.ShiftOffer) (offer, error) {
-	o := offer{ShiftOffer: shown}
-	listed, err := w.covered(tx, o.Shift)
+func (w *world) readOffer(tx *store.ReadTx, shown admin.TimeCorrectionOffer) (offer, error) {
+	o := offer{TimeCorrectionOffer: shown}
+	listed, err := w.covered(tx, o.TimeCorrection)
 	if err != nil {
 		return o, err
 	}
@@ -66,7 +66,7 @@ func (w *world) readOffer(tx *store.ReadTx, shown admin.ShiftOffer) (offer, erro
 		o.earliest = listed[i]
 	}
 
-	answered := o.Shift
+	answered := o.TimeCorrection
 	answered.By = -attendance.Millis(o.earliest.ahead.Duration().Round(time.Minute).Milliseconds()) // as the page does
 	moved, err := w.covered(tx, answered)
 	if err != nil {
@@ -80,7 +80,7 @@ func (w *world) readOffer(tx *store.ReadTx, shown admin.ShiftOffer) (offer, erro
 func (o offer) checkUniform() error {
 	for _, d := range o.moved {
 		if !isNear(d.ahead, o.earliest.ahead) {
-			return fmt.Errorf("%w: offer %+v: %s, and %s", errMixedOffer, o.Shift, o.earliest, d)
+			return fmt.Errorf("%w: offer %+v: %s, and %s", errMixedOffer, o.TimeCorrection, o.earliest, d)
 		}
 	}
 	return nil
@@ -101,8 +101,8 @@ func (o offer) trueEarliest() attendance.Millis {
 func (w *world) readOffers() (all []offer, err error) {
 	var running bool
 	read := func(tx *store.ReadTx) error {
-		var offers []admin.ShiftOffer
-		if offers, running, err = admin.ShiftOffers(tx); err != nil {
+		var offers []admin.TimeCorrectionOffer
+		if offers, running, err = admin.TimeCorrectionOffers(tx); err != nil {
 			return err
 		}
 		all = nil
@@ -123,7 +123,7 @@ func (w *world) readOffers() (all []offer, err error) {
 }
 
 // covered returns the check-ins and the parts of roll calls that a time correction would move, the earliest first.
-func (w *world) covered(tx *store.ReadTx, s attendance.Shift) (all []dated, _ error) {
+func (w *world) covered(tx *store.ReadTx, s attendance.TimeCorrection) (all []dated, _ error) {
 	checkIns, err := w.checkIns(tx)
 	if err != nil {
 		return nil, err
@@ -153,7 +153,7 @@ func (w *world) answerIfTimeIsRight() error {
 
 // answerOffers answers all proposed corrections, in any order.
 func (w *world) answerOffers() error {
-	for range 4 * attendance.MaxShifts {
+	for range 4 * attendance.MaxTimeCorrections {
 		offers, err := w.readOffers()
 		if err != nil || len(offers) == 0 {
 			return err
@@ -179,9 +179,11 @@ func (w *world) answer(o offer, earliest attendance.Millis) error {
 	if err != nil {
 		return err
 	}
-	w.log.Info("ANSWER", "offer", fmt.Sprintf("%+v", o.Shift), "earliest", o.earliest, "accepted", earliest != 0)
-	if _, err := admin.AnswerShift(w.ctx, c, w.history.newKey(), o.ID(), earliest); err != nil {
-		return fmt.Errorf("%w: the true answer to %+v is refused: %w", errWrongResponse, o.Shift, err)
+	w.log.Info(
+		"ANSWER", "offer", fmt.Sprintf("%+v", o.TimeCorrection), "earliest", o.earliest, "accepted", earliest != 0,
+	)
+	if _, err := admin.AnswerTimeCorrection(w.ctx, c, w.history.newKey(), o.ID(), earliest); err != nil {
+		return fmt.Errorf("%w: the true answer to %+v is refused: %w", errWrongResponse, o.TimeCorrection, err)
 	}
 	if earliest == 0 {
 		w.coverage.reach(offerDeclined)
@@ -237,7 +239,7 @@ func (w *world) moveRoll(r *roll) error {
 	var left []dated
 	if err := w.inspect(func(tx *store.ReadTx) (err error) {
 		span := attendance.Span{From: r.at + r.ahead - minute, Until: r.at + r.ahead + minute}
-		left, err = w.covered(tx, attendance.Shift{First: r.first, Last: r.last, Span: span})
+		left, err = w.covered(tx, attendance.TimeCorrection{First: r.first, Last: r.last, Span: span})
 		return err
 	}); err != nil || len(left) == 0 {
 		return err
@@ -258,7 +260,7 @@ func (w *world) moveMinute(t attendance.Millis) (isSeparate bool, _ error) {
 		return false, err
 	}
 	span := attendance.Span{From: t - t%minute, Until: t - t%minute + minute}
-	if err := admin.SuggestShift(w.ctx, c, w.history.newKey(), span); err != nil {
+	if err := admin.SuggestTimeCorrection(w.ctx, c, w.history.newKey(), span); err != nil {
 		return false, err
 	}
 	offers, err := w.readOffers()

@@ -75,7 +75,7 @@ func (w *world) dismiss(healthy []*machine) error {
 	return w.do(healthy, oneOf(w.rand, []attendance.Body{
 		attendance.DeactivateUser{UserID: id},
 		attendance.PutUser{UserID: id, Role: attendance.Teacher},
-		attendance.BumpSessionEpoch{UserID: id},
+		attendance.BumpSignInEpoch{UserID: id},
 	}))
 }
 
@@ -86,7 +86,7 @@ func dismissedBy(body attendance.Body) uint64 {
 		return b.UserID
 	case attendance.PutUser:
 		return b.UserID
-	case attendance.BumpSessionEpoch:
+	case attendance.BumpSignInEpoch:
 		return b.UserID
 	}
 	return 0

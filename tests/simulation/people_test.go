@@ -253,7 +253,7 @@ func (w *world) signIn(id uint64, route access.Access) (*access.Caller, *process
 		Incomplete: func() incomplete.Reasons { return 0 },
 	}}
 	now := p.node.Clock().Status().Time
-	token := access.Claims{User: id, ID: 1, Issued: now, Expires: attendance.MaxMillis}.Sign(sessionSecret)
+	token := access.Claims{User: id, ID: 1, Issued: now, Expires: attendance.MaxMillis}.Sign(signInSecret)
 	c, err := callers.ByToken(w.ctx, token, access.Purpose{Access: route}, now)
 	return c, p, err
 }
@@ -314,8 +314,8 @@ func (w *world) takeRoll() error {
 func (w *world) awaitLeader() error {
 	return w.awaitEach(w.all(), "the clocks are compared", func(p *process) bool {
 		site := p.node.Clock().Status()
-		hasJudged := site.Agreed || site.Doubt != ""
-		return hasJudged && w.reachesAll(p) && w.readsStrong(p, func(*store.ReadTx) error { return nil }) == nil
+		hasEvaluated := site.Agreed || site.Doubt != ""
+		return hasEvaluated && w.reachesAll(p) && w.readsStrong(p, func(*store.ReadTx) error { return nil }) == nil
 	})
 }
 

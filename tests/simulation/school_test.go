@@ -58,8 +58,8 @@ func (p plan) params() attendance.Params {
 	return params()
 }
 
-// sessionSecret signs the sessions of the people who use package school.
-var sessionSecret = bytes.Repeat([]byte{1}, sha256.Size)
+// signInSecret signs the sessions of the people who use package school.
+var signInSecret = bytes.Repeat([]byte{1}, sha256.Size)
 
 func user(id uint64) attendance.Principal {
 	return attendance.Principal{Kind: attendance.UserPrincipal, ID: id}
@@ -139,7 +139,7 @@ func (p *past) addPeople() {
 
 // addClass adds the people of the class, and returns their ids.
 func (p *past) addClass() (teachers, members []uint64) {
-	p.add(attendance.RotateSecret{Name: attendance.SessionSecret, Value: sessionSecret})
+	p.add(attendance.RotateSecret{Name: attendance.SignInSecret, Value: signInSecret})
 	p.addUser(teacher, attendance.Teacher)
 	for id := range uint64(classSize) {
 		p.addUser(firstInClass+id, attendance.Student)

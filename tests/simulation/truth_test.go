@@ -185,7 +185,7 @@ func (w *world) checkRepair() error {
 		if err := checkCounted(all); err != nil {
 			return err
 		}
-		return errors.Join(w.truth.checkLetters(tx, all), w.history.loadEvents(tx))
+		return errors.Join(w.truth.checkCodes(tx, all), w.history.loadEvents(tx))
 	}); err != nil {
 		return err
 	}
@@ -205,9 +205,9 @@ func checkCounted(all []checkIn) error {
 	return nil
 }
 
-// checkLetters compares the attendance codes of the class with the true ones, from the day before the plan to the day
+// checkCodes compares the attendance codes of the class with the true ones, from the day before the plan to the day
 // after it. It leaves out the pupils who have a check-in without a true time.
-func (t *truth) checkLetters(tx *store.ReadTx, all []checkIn) error {
+func (t *truth) checkCodes(tx *store.ReadTx, all []checkIn) error {
 	open := map[uint64]bool{}
 	for _, c := range all {
 		tap, _ := c.event.Detail.(attendance.Tap)
@@ -230,17 +230,17 @@ func (t *truth) checkLetters(tx *store.ReadTx, all []checkIn) error {
 			return err
 		}
 		for day := days.Since; day < days.Until && !open[pupil]; day++ {
-			got := attendance.Judge(facts, day, zone.At(days.Until, 0)).Marks[0].Code
-			if want := t.letters(pupil, day); !slices.Contains(want, got) {
-				return fmt.Errorf("%w: pupil %d is %s on %s, want %v", errWrongLetter, pupil, got, day, want)
+			got := attendance.Evaluate(facts, day, zone.At(days.Until, 0)).Marks[0].Code
+			if want := t.codes(pupil, day); !slices.Contains(want, got) {
+				return fmt.Errorf("%w: pupil %d is %s on %s, want %v", errWrongCode, pupil, got, day, want)
 			}
 		}
 	}
 	return nil
 }
 
-// letters returns the true attendance code of a pupil. An arrival within minutes of the limit has two.
-func (t *truth) letters(pupil uint64, day attendance.Day) []attendance.Code {
+// codes returns the true attendance code of a pupil. An arrival within minutes of the limit has two.
+func (t *truth) codes(pupil uint64, day attendance.Day) []attendance.Code {
 	d := t.days[day]
 	if d == nil || d.came[pupil] == 0 {
 		return []attendance.Code{attendance.Absent}

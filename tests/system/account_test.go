@@ -19,11 +19,11 @@ func TestSignOutReachesEveryNode(t *testing.T) {
 	c := cluster(t)
 	user, _ := c.Fresh()
 	phone, laptop := signInStudent(t, c, user, c.Nodes[0]), signInStudent(t, c, user, c.Nodes[1])
-	sessions := fmt.Sprintf("/api/v1/users/%d/sessions", user)
+	signIns := fmt.Sprintf("/api/v1/users/%d/sessions", user)
 	for _, n := range c.Nodes {
 		must(t, api.Await(within(t, 20*time.Second), func() error {
 			var list struct{ Items []any }
-			if err := phone.At(n.URL).Get(t.Context(), sessions, &list); err != nil || len(list.Items) >= 2 {
+			if err := phone.At(n.URL).Get(t.Context(), signIns, &list); err != nil || len(list.Items) >= 2 {
 				return err
 			}
 			return fmt.Errorf("%s lists %v", n.ID, list.Items)
@@ -34,8 +34,8 @@ func TestSignOutReachesEveryNode(t *testing.T) {
 		t.Fatalf("sign-out: %s", resp)
 	}
 	for _, n := range c.Nodes {
-		kept := do(t, laptop.At(n.URL), "GET", sessions+"?min_index="+resp.Header.Get("X-Hadir-Index"), "", nil)
-		ended := do(t, phone.At(n.URL), "GET", sessions, "", nil)
+		kept := do(t, laptop.At(n.URL), "GET", signIns+"?min_index="+resp.Header.Get("X-Hadir-Index"), "", nil)
+		ended := do(t, phone.At(n.URL), "GET", signIns, "", nil)
 		if kept.Status != 200 || ended.Status != 401 {
 			t.Errorf("%s: the other session gets %s, the ended one %s", n.ID, kept, ended)
 		}

@@ -81,8 +81,8 @@ func newSickDemo(t *testing.T, nodes int) sickDemo {
 	return sickDemo{t, admin, faulty}
 }
 
-// verdict returns what hadir health prints for a node, or nothing if the node does not respond.
-func (s sickDemo) verdict(n target.Node) string {
+// healthStatus returns what hadir health prints for a node, or nothing if the node does not respond.
+func (s sickDemo) healthStatus(n target.Node) string {
 	args := []string{"health", "--wait=2s", "--http-addr", strings.TrimPrefix(n.URL, "http://")}
 	p, err := harness.Start("health", bin, args, nil)
 	must(s.t, err)
@@ -96,9 +96,9 @@ func (s sickDemo) awaitWell() (ids []string) {
 	must(s.t, api.Await(within(s.t, time.Minute), func() error {
 		ids = nil
 		for _, n := range s.target.Nodes {
-			got := s.verdict(n)
+			got := s.healthStatus(n)
 			if strings.Contains(got, "some check-ins may have a wrong time") {
-				s.acceptShift(n)
+				s.acceptTimeCorrection(n)
 			}
 			// Only further writes show that a disk is fast again.
 			if strings.Contains(got, "The disk is slow") && s.isUndecided(n) {
@@ -121,8 +121,8 @@ func (s sickDemo) awaitWell() (ids []string) {
 	return ids
 }
 
-// acceptShift accepts the first proposed time correction, if a node's page shows one.
-func (s sickDemo) acceptShift(n target.Node) {
+// acceptTimeCorrection accepts the first proposed time correction, if a node's page shows one.
+func (s sickDemo) acceptTimeCorrection(n target.Node) {
 	const page, action = "/admin/clock", "/admin/clock/shift"
 	admin := newPC(s.t, nil)
 	admin.base = n.URL
@@ -148,15 +148,15 @@ func (s sickDemo) compare(kind plan.Kind) (undecided bool) {
 					break
 				}
 				asked := time.Now()
-				verdict := s.verdict(n)
-				if !strings.HasPrefix(verdict, "ok\n") {
+				healthStatus := s.healthStatus(n)
+				if !strings.HasPrefix(healthStatus, "ok\n") {
 					break
 				}
 				if first.IsZero() {
 					first = asked
 				}
 				if asked.Sub(first) > lag {
-					s.t.Fatalf("%s: %s refuses or queues check-ins, and says %q", kind, n.ID, verdict)
+					s.t.Fatalf("%s: %s refuses or queues check-ins, and says %q", kind, n.ID, healthStatus)
 				}
 			}
 		}
@@ -174,7 +174,7 @@ func (s sickDemo) watchCheckIn(n target.Node, ticks <-chan time.Time) (isUndecid
 		case isUndecided = <-response:
 			return isUndecided, false
 		case <-ticks:
-			if !strings.HasPrefix(s.verdict(n), "ok\n") {
+			if !strings.HasPrefix(s.healthStatus(n), "ok\n") {
 				return <-response, true
 			}
 		}

@@ -59,7 +59,7 @@ func TestSchoolWithoutAGateLivesAMonthByTheGuide(t *testing.T) {
 	}
 	m.startAt(first.AddDate(0, 1, 0).Add(6 * time.Hour))
 	m.closeMonth()
-	m.wantStaffLetters()
+	m.wantStaffCodes()
 	m.wantNamesToLeave()
 }
 
@@ -367,8 +367,8 @@ func (m *schoolMonth) closeMonth() {
 	}
 }
 
-// wantStaffLetters compares the teachers' attendance codes with the truth.
-func (m *schoolMonth) wantStaffLetters() {
+// wantStaffCodes compares the teachers' attendance codes with the truth.
+func (m *schoolMonth) wantStaffCodes() {
 	const read = `(async () => {
 		const get = async (path) => (await (await fetch("/api/v1/" + path)).json()).items;
 		const codes = {};

@@ -116,8 +116,8 @@ func TestStreamHasNoGapAcrossNodes(t *testing.T) {
 	check(t, c, ops)
 }
 
-// TestStreamChecksSessionAndOrigin connects as browsers and API clients do, with and without access.
-func TestStreamChecksSessionAndOrigin(t *testing.T) {
+// TestStreamChecksSignInAndOrigin connects as browsers and API clients do, with and without access.
+func TestStreamChecksSignInAndOrigin(t *testing.T) {
 	t.Parallel()
 	c := cluster(t)
 	user, _ := c.Fresh()

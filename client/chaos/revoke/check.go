@@ -86,8 +86,8 @@ func (p *People) checkVisible(ctx context.Context, at api.Client) error {
 
 // isIn reports whether a response contains the random text that is part of the person's name and email address.
 func (p person) isIn(response []byte) bool {
-	mark, _, _ := strings.Cut(p.Email, "@")
-	return strings.Contains(strings.ToLower(string(response)), strings.ToLower(mark))
+	tag, _, _ := strings.Cut(p.Email, "@")
+	return strings.Contains(strings.ToLower(string(response)), strings.ToLower(tag))
 }
 
 // probe checks on one node that a revocation or an erasure is in effect. It reads an erased person, or tries a change

@@ -70,7 +70,7 @@ type Faults struct{ Rights, Erasures []string }
 type People struct {
 	all       []person // for each round an administrator, and then a student
 	after     uint64   // newest event before the first student
-	mark      string   // random text that identifies the people of this run
+	tag       string   // random text that identifies the people of this run
 	dismissed bool
 
 	mu     sync.Mutex
@@ -85,10 +85,10 @@ type People struct {
 // CreateAdministrators creates one administrator for each round, and signs them in. The caller must call Dismiss at the
 // end, even after an error.
 func (p *People) CreateAdministrators(ctx context.Context, admin api.Client, rounds int) error {
-	p.mark = rand.Text()
+	p.tag = rand.Text()
 	for i := range rounds {
 		user := api.NewUser{
-			Name: fmt.Sprint("Chaos administrator ", i+1), Email: fmt.Sprintf("%s-a%d@chaos.example", p.mark, i),
+			Name: fmt.Sprint("Chaos administrator ", i+1), Email: fmt.Sprintf("%s-a%d@chaos.example", p.tag, i),
 			Role: "admin", Password: rand.Text(),
 		}
 		created, err := addUser(ctx, admin, user)
@@ -115,7 +115,7 @@ func (p *People) CreateAdministrators(ctx context.Context, admin api.Client, rou
 func (p *People) CreateStudents(ctx context.Context, admin api.Client, after uint64) error {
 	p.after = after
 	for i := range len(p.all) {
-		name := fmt.Sprintf("%s-%02d", p.mark, i)
+		name := fmt.Sprintf("%s-%02d", p.tag, i)
 		user := api.NewUser{Name: "Chaos " + name, Email: name + "@chaos.example", Role: "student"}
 		created, err := addUser(ctx, admin, user)
 		if err != nil {

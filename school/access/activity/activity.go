@@ -27,7 +27,7 @@ type Peers interface {
 // SignIn identifies a user's login session in one browser or API client.
 type SignIn struct {
 	User   uint64
-	ID     attendance.SessionID
+	ID     attendance.SignInID
 	Issued attendance.Millis
 }
 
@@ -50,14 +50,14 @@ type Log struct {
 	peers Peers
 	log   *slog.Logger
 
-	mu        sync.Mutex
-	bySession map[SignIn]times
-	sweepAt   int // number of sessions at which Note next removes the idle ones
+	mu       sync.Mutex
+	bySignIn map[SignIn]times
+	sweepAt  int // number of sessions at which Note next removes the idle ones
 }
 
 // New returns an empty log, which answers the other nodes from now on.
 func New(peers Peers, log *slog.Logger) *Log {
-	l := &Log{peers: peers, log: log, bySession: make(map[SignIn]times), sweepAt: minSweep}
+	l := &Log{peers: peers, log: log, bySignIn: make(map[SignIn]times), sweepAt: minSweep}
 	peers.Answer(question, l.answer)
 	return l
 }
@@ -67,7 +67,7 @@ func New(peers Peers, log *slog.Logger) *Log {
 func (l *Log) Note(s SignIn, now attendance.Millis) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	t := l.bySession[s]
+	t := l.bySignIn[s]
 	switch {
 	case t[0]-minute < now && now < t[0]: // concurrent requests may be noted out of order
 		return
@@ -75,10 +75,10 @@ func (l *Log) Note(s SignIn, now attendance.Millis) {
 		copy(t[1:], t[:])
 	}
 	t[0] = now
-	l.bySession[s] = t
-	if len(l.bySession) >= l.sweepAt {
-		maps.DeleteFunc(l.bySession, func(_ SignIn, t times) bool { return now-t[0] > attendance.MaxClaimAge })
-		l.sweepAt = max(minSweep, 2*len(l.bySession))
+	l.bySignIn[s] = t
+	if len(l.bySignIn) >= l.sweepAt {
+		maps.DeleteFunc(l.bySignIn, func(_ SignIn, t times) bool { return now-t[0] > attendance.MaxClaimAge })
+		l.sweepAt = max(minSweep, 2*len(l.bySignIn))
 	}
 }
 
@@ -116,7 +116,7 @@ func (l *Log) OnlineAt(ctx context.Context, s SignIn, claimed, received attendan
 func (l *Log) timesOf(s SignIn) times {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.bySession[s]
+	return l.bySignIn[s]
 }
 
 func (l *Log) askPeers(ctx context.Context, s SignIn) ([]times, error) {

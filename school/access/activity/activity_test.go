@@ -80,14 +80,14 @@ func TestSignInAfterTheClaimedTimeCountsAsOnline(t *testing.T) {
 	}
 }
 
-func TestIdleSessionsAreRemoved(t *testing.T) {
+func TestIdleSignInsAreRemoved(t *testing.T) {
 	l, _ := newLogs(false)
-	for id := range attendance.SessionID(minSweep - 2) {
+	for id := range attendance.SignInID(minSweep - 2) {
 		l.Note(SignIn{User: 1, ID: id}, claimed-1)
 	}
 	l.Note(SignIn{User: 2}, claimed)
 	l.Note(SignIn{User: 3}, claimed+attendance.MaxClaimAge)
-	if len(l.bySession) != 2 {
-		t.Errorf("%d sessions are left, want 2", len(l.bySession))
+	if len(l.bySignIn) != 2 {
+		t.Errorf("%d sessions are left, want 2", len(l.bySignIn))
 	}
 }

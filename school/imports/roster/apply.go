@@ -188,7 +188,7 @@ func each(ctx context.Context, rows []*work, f func(context.Context, *work) erro
 // refusal converts err to a problem. It reports true if the error concerns only the rows of one command, and a retry
 // cannot help.
 func refusal(err error) (p *problem.Problem, refused bool) {
-	if err == nil || errors.Is(err, access.ErrNoRights) {
+	if err == nil || errors.Is(err, access.ErrNoPermission) {
 		return nil, false
 	}
 	p = problem.Of(err)

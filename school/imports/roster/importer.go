@@ -243,7 +243,7 @@ func (m *Importer) Result(ctx context.Context, c *access.Caller, id string) (r R
 		return Result{}, err
 	}
 	for i, row := range r.Items {
-		if !c.HasSession() && row.Role == attendance.Admin.String() {
+		if !c.HasSignIn() && row.Role == attendance.Admin.String() {
 			r.Items[i].Password = ""
 		}
 	}

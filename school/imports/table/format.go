@@ -14,9 +14,9 @@ import (
 
 // otherFormat is an unsupported file format. It is detected only so that the error can name it.
 type otherFormat struct {
-	mark string // identifies the format; each list below says where it is looked for
-	code invalid.Code
-	name string // the same in all languages; "" if the code needs none
+	signature string // identifies the format; each list below says where it is looked for
+	code      invalid.Code
+	name      string // the same in all languages; "" if the code needs none
 }
 
 func (f otherFormat) err() error {
@@ -81,7 +81,7 @@ var markups = []otherFormat{
 // checkSignature returns an error if the first bytes are those of another format.
 func checkSignature(content []byte) error {
 	for _, f := range signatures {
-		if bytes.HasPrefix(content, []byte(f.mark)) {
+		if bytes.HasPrefix(content, []byte(f.signature)) {
 			return f.err()
 		}
 	}
@@ -90,7 +90,7 @@ func checkSignature(content []byte) error {
 		return nil
 	}
 	for _, f := range streams {
-		inUTF16 := strings.Join(strings.Split(f.mark, ""), "\x00")
+		inUTF16 := strings.Join(strings.Split(f.signature, ""), "\x00")
 		if bytes.Contains(content, []byte(inUTF16)) {
 			return f.err()
 		}
@@ -102,7 +102,7 @@ func checkSignature(content []byte) error {
 func nameArchive(archive *zip.Reader) error {
 	for _, f := range archives {
 		for _, file := range archive.File {
-			if strings.HasPrefix(file.Name, f.mark) {
+			if strings.HasPrefix(file.Name, f.signature) {
 				return f.err()
 			}
 		}
@@ -139,7 +139,7 @@ func isHTML(text string) bool {
 func checkText(text string) error {
 	start := head(text)
 	for _, f := range markups {
-		if strings.HasPrefix(start, "<") && strings.Contains(start, f.mark) && !strings.Contains(start, "<html") {
+		if strings.HasPrefix(start, "<") && strings.Contains(start, f.signature) && !strings.Contains(start, "<html") {
 			return f.err()
 		}
 	}

@@ -48,7 +48,7 @@ func ReadChild(
 		return c, err
 	}
 	c = Child{
-		Name: s.Viewer.Name, Session: running.Session, Marks: running.Verdict(running.Session.Day).Marks,
+		Name: s.Viewer.Name, Session: running.Session, Marks: running.Result(running.Session.Day).Marks,
 		Days: days,
 	}
 	c.Exit = running.Where().Exit
@@ -80,12 +80,12 @@ func ReadChild(
 	return c, c.readClass(s)
 }
 
-// Verdict returns the child's attendance codes for one of c.Days.
-func (c Child) Verdict(day attendance.Day) attendance.Verdict {
+// Result returns the child's attendance codes for one of c.Days.
+func (c Child) Result(day attendance.Day) attendance.DayResult {
 	if c.Unsure && day == c.Session.Day {
-		return attendance.Verdict{Marks: c.Marks}
+		return attendance.DayResult{Marks: c.Marks}
 	}
-	return c.person.Verdict(day)
+	return c.person.Result(day)
 }
 
 // CoverOn returns the leave that covers one of c.Days.
@@ -96,7 +96,7 @@ func (c Child) CoverOn(s *access.Scope, day attendance.Day) register.Cover {
 // Totals returns the totals of some of the child's Days.
 func (c Child) Totals(days attendance.DayRange) (t attendance.Totals) {
 	for day := days.Since; day < days.Until; day++ {
-		t.Add(c.Verdict(day).Letters())
+		t.Add(c.Result(day).Codes())
 	}
 	return t
 }

@@ -49,7 +49,7 @@ func (c Child) ComingDays(n int) (days []attendance.Day) {
 
 func (c Child) hasSchool(day attendance.Day) bool {
 	isSession := func(m attendance.Mark) bool { return m.Code != attendance.NoSchool }
-	return slices.ContainsFunc(c.Verdict(day).Marks, isSession)
+	return slices.ContainsFunc(c.Result(day).Marks, isSession)
 }
 
 // MayMissToday reports whether a guardian's leave request is probably about the day of the running session, rather than

@@ -131,7 +131,7 @@ func (u keyUse) read(tx *store.ReadTx) (tokens map[uint64]string, next attendanc
 	if len(pupils) == 0 {
 		return nil, next, access.ErrNoLink
 	}
-	secret, err := access.SessionSecret(tx)
+	secret, err := access.SignInSecret(tx)
 	if err != nil {
 		return nil, next, err
 	}
@@ -146,7 +146,7 @@ func (u keyUse) read(tx *store.ReadTx) (tokens map[uint64]string, next attendanc
 		if err != nil {
 			return nil, next, err
 		}
-		tokens[pupil] = access.GuardianToken(secret, pupil, link.Session(key.Phone))
+		tokens[pupil] = access.GuardianToken(secret, pupil, link.SignIn(key.Phone))
 	}
 	if key.State == attendance.NoticeUsed {
 		return tokens, next, nil

@@ -119,10 +119,10 @@ func Open(ctx context.Context, n *access.Cluster, v Visit, digits string) (token
 
 	// The attempt is wrong unless a number ends in the digits. It is committed before the device learns the result.
 	try := attendance.Link{UserID: e.Pupil, Change: attendance.LinkMissed, Secret: e.link.Secret, Visitor: e.visitor}
-	var session attendance.SessionID
+	var signIn attendance.SignInID
 	for _, phone := range e.phones {
 		if strings.HasSuffix(string(phone), digits) {
-			try.Change, session = attendance.LinkOpened, e.link.Session(phone)
+			try.Change, signIn = attendance.LinkOpened, e.link.SignIn(phone)
 			break
 		}
 	}
@@ -134,11 +134,11 @@ func Open(ctx context.Context, n *access.Cluster, v Visit, digits string) (token
 	}
 
 	_, err = n.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		secret, err := access.SessionSecret(tx)
+		secret, err := access.SignInSecret(tx)
 		if err != nil {
 			return err
 		}
-		token = access.GuardianToken(secret, e.Pupil, session)
+		token = access.GuardianToken(secret, e.Pupil, signIn)
 		return nil
 	})
 	return token, index, err

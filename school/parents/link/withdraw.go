@@ -131,7 +131,7 @@ func Withdrawable(s *access.Scope, n attendance.Note) (attendance.Note, bool, er
 //
 // If school starts at 07:00, a sick report can be withdrawn at 06:30 but not at 07:00. A visit to the dentist from
 // 11:00 can be withdrawn until 10:59.
-func hasBegunToday(s *access.Scope, child *attendance.JudgeInput, n attendance.Note) (bool, error) {
+func hasBegunToday(s *access.Scope, child *attendance.EvalInput, n attendance.Note) (bool, error) {
 	today, zone := s.Today(), s.Params().Zone
 	// Continuous leave from today can begin in last night's session.
 	for _, day := range []attendance.Day{today - 1, today} {

@@ -20,12 +20,12 @@ func (v *view) absences(pupil uint64, day attendance.Day) (attendance.Halves, er
 	days := recap.Semester(day)
 	days.Until = min(days.Until, v.today+1)
 	// Letters returns each user's attendance code for each session.
-	byUser, err := v.Turnouts(days, v.now).Letters([]uint64{pupil})
+	byUser, err := v.Turnouts(days, v.now).Codes([]uint64{pupil})
 	if err != nil {
 		return 0, err
 	}
 
 	var totals attendance.Totals
-	totals.Add(byUser[0].Letters...)
+	totals.Add(byUser[0].Codes...)
 	return totals[attendance.Absent], nil
 }

@@ -60,7 +60,7 @@ func readClassCounts(v *view, s classSession) (t classCounts, err error) {
 	t = classCounts{pupils: make(map[uint64]pupilState), dayBegins: v.Params().Zone.Start(s.day), opens: v.now}
 	for _, id := range members {
 		// letters returns the pupil's attendance codes and school hours on the day.
-		l, err := v.letters(id, s.day)
+		l, err := v.dayCodes(id, s.day)
 		if err != nil {
 			return t, err
 		}
@@ -86,7 +86,7 @@ func readClassCounts(v *view, s classSession) (t classCounts, err error) {
 }
 
 // readPupilState derives the state of a pupil in a session from the day's attendance codes.
-func readPupilState(v *view, l letters, session uint8) (s pupilState, err error) {
+func readPupilState(v *view, l dayCodes, session uint8) (s pupilState, err error) {
 	m, a := l.mark(session), l.facts.Absence(l.day, session)
 	s = pupilState{user: l.user, starts: l.at(a.Session.Start), hasCard: m.ArrivedAt != 0 || l.user.HasBadge()}
 	// Until the cut-off, a pupil with leave for a part of the session is not expected.

@@ -236,12 +236,12 @@ func TestNoMessageContradictsTheAttendanceCode(t *testing.T) {
 		})
 		failures := []error{nil, nil, nil, errDown, errLost, errRefused}
 		s.answer = func(m gateway.Message) error {
-			s.checkAgainstLetter(m)
+			s.checkAgainstCode(m)
 			return failures[random.IntN(len(failures))]
 		}
 		s.onCommit = func(b attendance.Body) {
 			if isReservation(b) && random.IntN(3) == 0 {
-				s.changeLetter(random, b.(attendance.PutFact).Subject())
+				s.changeCode(random, b.(attendance.PutFact).Subject())
 			}
 		}
 		s.morning(1, 2, 3, 11, 12)
@@ -255,7 +255,7 @@ func TestNoMessageContradictsTheAttendanceCode(t *testing.T) {
 			case 2, 3:
 				s.decide(Decision{})
 			default:
-				s.changeLetter(random, 1+random.Uint64N(2*classSize))
+				s.changeCode(random, 1+random.Uint64N(2*classSize))
 			}
 			s.runFor(time.Duration(random.IntN(20)) * time.Second)
 		}
@@ -267,7 +267,7 @@ func TestNoMessageContradictsTheAttendanceCode(t *testing.T) {
 	}
 }
 
-func (s *school) changeLetter(random *rand.Rand, pupil uint64) {
+func (s *school) changeCode(random *rand.Rand, pupil uint64) {
 	switch codes := []attendance.Code{attendance.Present, attendance.Late, attendance.Absent}; random.IntN(4) {
 	case 0:
 		s.arrive(pupil)
@@ -278,24 +278,24 @@ func (s *school) changeLetter(random *rand.Rand, pupil uint64) {
 	}
 }
 
-func (s *school) letterOf(pupil uint64) (m attendance.Mark) {
+func (s *school) markOf(pupil uint64) (m attendance.Mark) {
 	s.Must(s.State.View(func(tx *store.ReadTx) error {
 		g, err := tx.Register(s.monday.Only())
 		s.Must(err)
 		_, facts, err := g.Read(pupil)
 		s.Must(err)
-		m = attendance.Judge(facts, s.monday, s.Now()).Marks[0]
+		m = attendance.Evaluate(facts, s.monday, s.Now()).Marks[0]
 		return nil
 	}))
 	return m
 }
 
-func (s *school) checkAgainstLetter(m gateway.Message) {
+func (s *school) checkAgainstCode(m gateway.Message) {
 	var kind string
 	var pupil uint64
 	_, err := fmt.Sscanf(m.Text, "%s p%d", &kind, &pupil)
 	s.Must(err)
-	code := s.letterOf(pupil).Code
+	code := s.markOf(pupil).Code
 	words := "is recorded as " + code.String()
 	if code == attendance.Absent {
 		words = "is not recorded as present"
@@ -316,7 +316,7 @@ func (s *school) checkRetractions() {
 		switch {
 		case n.Retracts && !isTaken(n.Original()):
 			s.T.Errorf("%+v retracts nothing", n)
-		case !n.Retracts && isTaken(n.NoticeKey) && s.letterOf(n.UserID).Code != n.About && !isTaken(n.Retraction()):
+		case !n.Retracts && isTaken(n.NoticeKey) && s.markOf(n.UserID).Code != n.About && !isTaken(n.Retraction()):
 			s.T.Errorf("%+v has no retraction", n)
 		}
 	}

@@ -42,7 +42,7 @@ func (w *world) openItems() (open map[PupilSession]bool, isWaiting bool) {
 	}
 	w.withView(func(v *view) error {
 		for _, c := range w.children {
-			l, err := v.letters(c.id, w.monday)
+			l, err := v.dayCodes(c.id, w.monday)
 			w.Must(err)
 			for session := range w.sessions {
 				m := w.matter(c, session)

@@ -67,11 +67,11 @@ func canBeHeld(n attendance.Notice) bool {
 // holdChecker computes the holds on notices, from one view of the state and one round of responses from the nodes.
 type holdChecker struct {
 	*view
-	watcher *watcher               // what the leader has learned from the events
-	shifts  *incomplete.ShiftIndex // the records that a pending time correction would move
-	reasons incomplete.Reasons     // why the cluster may lack check-ins now
-	away    []string               // the nodes that did not answer
-	gates   []gate
+	watcher     *watcher                        // what the leader has learned from the events
+	corrections *incomplete.TimeCorrectionIndex // the records that a pending time correction would move
+	reasons     incomplete.Reasons              // why the cluster may lack check-ins now
+	away        []string                        // the nodes that did not answer
+	gates       []gate
 }
 
 // holds returns all reasons to hold a notice.
@@ -128,14 +128,14 @@ func (in holdChecker) holds(n store.Notice) (holds []Hold, err error) {
 // on the pupil's own records. An absence also depends on whether the gate has worked, and so on the records of the
 // classmates, or of the whole school if the pupil has no class.
 func (in holdChecker) isShifted(n store.Notice) (bool, error) {
-	if !in.shifts.Days().Overlaps(n.Day.Only()) {
+	if !in.corrections.Days().Overlaps(n.Day.Only()) {
 		return false, nil
 	}
 	if n.About == attendance.Late {
-		return in.shifts.Moves(n.Day, n.UserID), nil
+		return in.corrections.Moves(n.Day, n.UserID), nil
 	}
 
-	l, err := in.letters(n.UserID, n.Day)
+	l, err := in.dayCodes(n.UserID, n.Day)
 	if err != nil {
 		return false, err
 	}
@@ -144,7 +144,7 @@ func (in holdChecker) isShifted(n store.Notice) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return len(classes) == 0 || in.shifts.Moves(n.Day, members...), nil
+	return len(classes) == 0 || in.corrections.Moves(n.Day, members...), nil
 }
 
 // countsOf returns the counts of a class's session, from the cache if it has them. It also brings the usage of the

@@ -57,14 +57,14 @@ type tally struct {
 }
 
 func (x *tally) add(w *world) {
-	var codes [][]attendance.Letters
+	var codes [][]attendance.DayCodes
 	_, err := w.Read(w.T.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		for _, c := range w.children {
-			judged, err := tx.Turnouts(w.monday.Only(), w.Now()).Letters([]uint64{c.id})
+			evaluated, err := tx.Turnouts(w.monday.Only(), w.Now()).Codes([]uint64{c.id})
 			if err != nil {
 				return err
 			}
-			codes = append(codes, judged[0].Letters)
+			codes = append(codes, evaluated[0].Codes)
 		}
 		return nil
 	})

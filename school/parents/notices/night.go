@@ -30,7 +30,7 @@ func (v *view) waitsForMorning(n store.Notice) (bool, error) {
 		return false, nil
 	}
 
-	l, err := v.letters(n.UserID, n.Day)
+	l, err := v.dayCodes(n.UserID, n.Day)
 	// A notice without a session always waits at night.
 	if err != nil || n.Session == 0 || !l.has(n.Session) {
 		return true, err
@@ -42,17 +42,17 @@ func (v *view) waitsForMorning(n store.Notice) (bool, error) {
 // waitsForClock reports whether a retraction must wait because the cluster's clock may be a day behind. That is so in
 // two cases:
 //   - The server started in the last hour, after the session's end, and its clock may have stood still before that.
-//   - A pending time correction ([attendance.Shift]) moves times forward from within a day after the session's end.
-//     This delays only the retractions about pupils whose records of that day would move, and those that were
+//   - A pending time correction ([attendance.TimeCorrection]) moves times forward from within a day after the session's
+//     end. This delays only the retractions about pupils whose records of that day would move, and those that were
 //     waiting at an upgrade.
 //
 // For example, a PC with a dead clock battery starts on Tuesday, but its clock shows Monday 15:20. Tuesday's roll call
 // is then stored for Monday, and would wrongly retract Monday's absence message.
-func (v *view) waitsForClock(n store.Notice, pending *incomplete.ShiftIndex) (bool, error) {
+func (v *view) waitsForClock(n store.Notice, pending *incomplete.TimeCorrectionIndex) (bool, error) {
 	if !n.Retracts || n.Session == 0 {
 		return false, nil
 	}
-	l, err := v.letters(n.UserID, n.Day)
+	l, err := v.dayCodes(n.UserID, n.Day)
 	if err != nil || !l.has(n.Session) {
 		return false, err
 	}
@@ -60,7 +60,7 @@ func (v *view) waitsForClock(n store.Notice, pending *incomplete.ShiftIndex) (bo
 	if err != nil {
 		return false, err
 	}
-	shifts, err := v.Shifts()
+	corrections, err := v.TimeCorrections()
 	if err != nil {
 		return false, err
 	}
@@ -79,7 +79,7 @@ func (v *view) waitsForClock(n store.Notice, pending *incomplete.ShiftIndex) (bo
 		return false, err
 	}
 	isAffected := pending.Moves(n.Day, n.UserID) || slices.Contains(adopted.Held, n.ID)
-	return isAffected && slices.ContainsFunc(shifts, func(s attendance.Shift) bool {
+	return isAffected && slices.ContainsFunc(corrections, func(s attendance.TimeCorrection) bool {
 		return s.By >= 0 && ended < s.From && s.From < ended+attendance.DayMillis
 	}), nil
 }
@@ -95,7 +95,7 @@ func (s *Sender) withoutNight(ctx context.Context, all []store.Notice) (ready []
 		for _, n := range all {
 			waits, err := v.waitsForMorning(n)
 			if err == nil && !waits {
-				waits, err = v.waitsForClock(n, &s.leading.shifts)
+				waits, err = v.waitsForClock(n, &s.leading.corrections)
 			}
 			if err != nil {
 				return err

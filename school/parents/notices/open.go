@@ -268,7 +268,7 @@ func (x *openIndex) apply(v *view, e attendance.Event) error {
 	// One pupil's check-in may decide whether the absences of all others are known.
 	for d := range x.validUntil {
 		// effect.Letters means that attendance codes may have changed.
-		if effect.Days.Has(d.day) && (effect.Letters || effect.Everyone || slices.Contains(pupils, d.pupil)) {
+		if effect.Days.Has(d.day) && (effect.Codes || effect.Everyone || slices.Contains(pupils, d.pupil)) {
 			x.validUntil[d] = 0
 		}
 	}
@@ -277,7 +277,7 @@ func (x *openIndex) apply(v *view, e attendance.Event) error {
 	// later than tomorrow.
 	decidedOn, _ := v.Params().Zone.Day(e.At)
 	days := effect.Days.Within(attendance.DayRange{Since: v.today - keptDays, Until: decidedOn + 2})
-	if effect.Everyone && effect.Letters {
+	if effect.Everyone && effect.Codes {
 		return x.addDays(v, days)
 	}
 	for _, pupil := range pupils {

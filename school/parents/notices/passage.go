@@ -129,7 +129,7 @@ func (p plan) sessionOf(n store.Notice) uint8 {
 
 // lastAttended returns the last session for which the pupil has arrived; 0 for none. A session with the code Absent
 // does not count, even if it has a check-in.
-func (l letters) lastAttended() (session uint8) {
+func (l dayCodes) lastAttended() (session uint8) {
 	for i := range l.hours {
 		if m := l.Marks[i]; m.ArrivedAt != 0 && m.Code != attendance.Absent {
 			session = uint8(i + 1)
@@ -174,7 +174,7 @@ func (p plan) unreportedPassage(key attendance.NoticeKey, last store.Notice) (at
 
 // hasStayed reports whether the pupil came for the previous session, and has not left before arriving for the given
 // session.
-func (l letters) hasStayed(session uint8) bool {
+func (l dayCodes) hasStayed(session uint8) bool {
 	if session == 1 {
 		return false
 	}

@@ -34,7 +34,7 @@ func newFollowedSchool(t *testing.T, pupils []uint64, sessions ...attendance.Hou
 		put.Content = attendance.Guardian{UserID: pupil, Phone: phoneOf(pupil), Choice: choice}
 		result, err := s.Cluster.Submit(s.T.Context(), attendance.Command{
 			Principal: attendance.Principal{Kind: attendance.GuardianPrincipal, ID: pupil}, Node: "n1", Body: put,
-			Sender: attendance.Sender{Session: link.Session(phoneOf(pupil)), Secret: 1},
+			Sender: attendance.Sender{SignIn: link.SignIn(phoneOf(pupil)), Secret: 1},
 		})
 		s.Must(err)
 		s.Must(access.Refusal(result.Outcome))

@@ -73,18 +73,18 @@ func (v *view) register(day attendance.Day) (*store.Register, error) {
 	return v.registers[day], nil
 }
 
-// letters contains one person's attendance codes, which pages show as letters, and marks for one day, with the input
+// dayCodes contains one person's attendance codes, which pages show as letters, and marks for one day, with the input
 // that they were computed from.
-type letters struct {
+type dayCodes struct {
 	user  attendance.User
 	day   attendance.Day
-	facts attendance.JudgeInput // the check-ins, leave and timetable from which attendance.Judge computes the marks
-	hours []attendance.Hours    // one for each session
+	facts attendance.EvalInput // the check-ins, leave and timetable from which attendance.Evaluate computes the marks
+	hours []attendance.Hours   // one for each session
 
-	attendance.Verdict // the marks
+	attendance.DayResult // the marks
 }
 
-func (v *view) letters(user uint64, day attendance.Day) (l letters, err error) {
+func (v *view) dayCodes(user uint64, day attendance.Day) (l dayCodes, err error) {
 	g, err := v.register(day)
 	if err != nil {
 		return l, err
@@ -93,7 +93,7 @@ func (v *view) letters(user uint64, day attendance.Day) (l letters, err error) {
 		return l, err
 	}
 	l.day = day
-	if l.Verdict, err = v.turnouts.Judge(l.user, l.facts, day); err != nil {
+	if l.DayResult, err = v.turnouts.Evaluate(l.user, l.facts, day); err != nil {
 		return l, err
 	}
 	if len(l.Marks) > 0 {
@@ -102,14 +102,14 @@ func (v *view) letters(user uint64, day attendance.Day) (l letters, err error) {
 	return l, nil
 }
 
-func (l letters) isPupil() bool { return l.user.Active && l.user.Role == attendance.Student }
+func (l dayCodes) isPupil() bool { return l.user.Active && l.user.Role == attendance.Student }
 
 // has reports whether the day has a session, counted from 1.
-func (l letters) has(session uint8) bool { return int(session) <= len(l.hours) }
+func (l dayCodes) has(session uint8) bool { return int(session) <= len(l.hours) }
 
 // code returns a session's attendance code as a notice stores it. An unknown code is stored as NotYet, because older
 // releases also read notices.
-func (l letters) code(session uint8) attendance.Code {
+func (l dayCodes) code(session uint8) attendance.Code {
 	if code := l.mark(session).Code; code != attendance.Unknown {
 		return code
 	}
@@ -117,10 +117,10 @@ func (l letters) code(session uint8) attendance.Code {
 }
 
 // isUnknown reports whether a session's attendance code is unknown.
-func (l letters) isUnknown(session uint8) bool { return l.mark(session).Code == attendance.Unknown }
+func (l dayCodes) isUnknown(session uint8) bool { return l.mark(session).Code == attendance.Unknown }
 
 // mark returns the mark of a session; zero for a person without attendance codes on the day.
-func (l letters) mark(session uint8) attendance.Mark {
+func (l dayCodes) mark(session uint8) attendance.Mark {
 	switch {
 	case l.has(session):
 		return l.Marks[session-1]
@@ -132,17 +132,17 @@ func (l letters) mark(session uint8) attendance.Mark {
 
 // atSchool returns l as it would be without the remote check-ins. A message may state only the times of check-ins that
 // were made at school.
-func (l letters) atSchool() letters {
+func (l dayCodes) atSchool() dayCodes {
 	if len(l.facts.RemoteCheckIns()) > 0 {
 		l.facts = l.facts.WithoutRemote(attendance.In, attendance.Out)
-		l.Verdict = attendance.Judge(l.facts, l.day, 0)
+		l.DayResult = attendance.Evaluate(l.facts, l.day, 0)
 	}
 	return l
 }
 
 // reported returns the mark of a session as a message may state it. The time of arrival is that of a check-in at
 // school, or 0. While only a remote check-in shows the pupil, the mark is unknown.
-func (l letters) reported(session uint8) attendance.Mark {
+func (l dayCodes) reported(session uint8) attendance.Mark {
 	if l.mark(session).IsUnconfirmed() {
 		return attendance.Mark{Code: attendance.Unknown}
 	}
@@ -152,11 +152,11 @@ func (l letters) reported(session uint8) attendance.Mark {
 }
 
 // at returns the instant of a minute of the day.
-func (l letters) at(m attendance.Minute) attendance.Millis { return l.facts.Zone.At(l.day, m) }
+func (l dayCodes) at(m attendance.Minute) attendance.Millis { return l.facts.Zone.At(l.day, m) }
 
 // class returns the pupil's class on the day, and the oldest one if there are several. For a pupil without a class it
 // returns another group, such as a club or a work placement.
-func (l letters) class() (class uint64) {
+func (l dayCodes) class() (class uint64) {
 	var classes, others []uint64
 	for id := range l.facts.Groups {
 		if !l.facts.InAny(l.day, id) {
@@ -181,7 +181,7 @@ func (l letters) class() (class uint64) {
 // An absence is due at the cut-off, 08:00. Approved leave from 07:00 to 10:00 moves that to 11:00. It is never due
 // while the pupil could still be on time. A lateness is due at the arrival, such as 07:20, and never before the start
 // of the session.
-func (l letters) due(key attendance.NoticeKey) attendance.Millis {
+func (l dayCodes) due(key attendance.NoticeKey) attendance.Millis {
 	h := l.hours[key.Session-1]
 	if key.About == attendance.Late {
 		return max(l.at(h.Start), l.mark(key.Session).ArrivedAt)
@@ -190,7 +190,7 @@ func (l letters) due(key attendance.NoticeKey) attendance.Millis {
 		return l.lateFrom(key.Session)
 	}
 	cutOff := l.at(h.AbsentFrom)
-	if then := attendance.Judge(l.facts, l.day, cutOff); then.Marks[key.Session-1].Code == attendance.NotYet {
+	if then := attendance.Evaluate(l.facts, l.day, cutOff); then.Marks[key.Session-1].Code == attendance.NotYet {
 		return then.NextChange // Leave for some hours has moved the cut-off.
 	}
 	return cutOff
@@ -198,7 +198,7 @@ func (l letters) due(key attendance.NoticeKey) attendance.Millis {
 
 // lateFrom returns the time from which the pupil can no longer be on time for a session: 08:11 for a start at 08:00 and
 // a tolerance of 10 minutes. Leave postpones it, at most to the end of the session.
-func (l letters) lateFrom(session uint8) attendance.Millis {
+func (l dayCodes) lateFrom(session uint8) attendance.Millis {
 	h := l.hours[session-1]
 	leave := l.facts.Leave(attendance.DatedSession{Day: l.day, Number: session, Hours: h})
 	return l.at(min(leave.LateFrom(), h.End))
@@ -209,7 +209,7 @@ func (l letters) lateFrom(session uint8) attendance.Millis {
 //
 // The request must cover the time at which an absence is due, or for a lateness the start of the session. So a request
 // for 07:00 to 09:00 explains the absence of 08:00, and a request for 13:00 to 14:00 does not.
-func (l letters) requests(key attendance.NoticeKey, byGuardian bool) (all []attendance.Fact) {
+func (l dayCodes) requests(key attendance.NoticeKey, byGuardian bool) (all []attendance.Fact) {
 	for _, f := range l.facts.Entered {
 		n, ok := f.Content.(attendance.Note)
 		if !ok || n.State != attendance.Requested || n.Code == attendance.Late || n.ByGuardian != byGuardian {
@@ -228,7 +228,7 @@ func (l letters) requests(key attendance.NoticeKey, byGuardian bool) (all []atte
 
 // hasRequest reports whether a person other than a guardian has an open request for leave that would explain an
 // attendance code.
-func (l letters) hasRequest(key attendance.NoticeKey) bool { return len(l.requests(key, false)) > 0 }
+func (l dayCodes) hasRequest(key attendance.NoticeKey) bool { return len(l.requests(key, false)) > 0 }
 
 // phonesOf returns the distinct numbers of a pupil's guardians that can receive a message.
 func phonesOf(tx *store.ReadTx, pupil uint64) ([]attendance.PhoneNumber, error) {
@@ -251,7 +251,7 @@ func mobileNumbers(guardians []attendance.Guardian) (phones []attendance.PhoneNu
 // plan contains everything that determines the messages about one pupil on one day: the attendance codes, the phones
 // and the stored notices. Its methods read no state, and [plan.changes] returns what must be stored.
 type plan struct {
-	letters
+	dayCodes
 	now      attendance.Millis
 	lateness bool // the school also reports late arrivals
 	phones   []attendance.PhoneNumber
@@ -269,11 +269,11 @@ type plan struct {
 }
 
 func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
-	l, err := v.letters(pupil, day)
+	l, err := v.dayCodes(pupil, day)
 	if err != nil {
 		return plan{}, err
 	}
-	p := plan{letters: l, now: v.now, lateness: v.settings.Lateness, confirmed: v.confirmed}
+	p := plan{dayCodes: l, now: v.now, lateness: v.settings.Lateness, confirmed: v.confirmed}
 	if p.phones, err = phonesOf(v.ReadTx, pupil); err != nil {
 		return plan{}, err
 	}
@@ -372,7 +372,7 @@ func (p plan) isTooLateForUnknown(key attendance.NoticeKey) bool {
 
 // closes returns the time after which a session accepts no more check-outs, such as 18:00 for a session that ends at
 // 14:00.
-func (l letters) closes(session uint8) attendance.Millis {
+func (l dayCodes) closes(session uint8) attendance.Millis {
 	h := l.hours[session-1]
 	return l.at(h.End + h.Closes)
 }

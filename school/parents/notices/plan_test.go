@@ -329,8 +329,10 @@ func TestAbsenceThatATimeCorrectionUncoversIsReported(t *testing.T) {
 	s.wantStates()
 
 	wrong := attendance.Span{From: s.at("30:00"), Until: s.at("30:01")}
-	shift := attendance.Shift{First: seq, Last: seq, Span: wrong, By: -24 * hour, State: attendance.ShiftRunning}
-	s.Do(attendance.PutShift{Shift: shift})
+	correction := attendance.TimeCorrection{
+		First: seq, Last: seq, Span: wrong, By: -24 * hour, State: attendance.TimeCorrectionRunning,
+	}
+	s.Do(attendance.PutTimeCorrection{TimeCorrection: correction})
 	s.runUntil("08:11")
 	s.wantTaken("p1 absent")
 }

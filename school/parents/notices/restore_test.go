@@ -22,7 +22,7 @@ func (s *school) wantCode(pupil uint64, want attendance.Code) {
 	s.T.Helper()
 	s.Must(s.State.View(func(tx *store.ReadTx) error {
 		v := newView(tx, Settings{}, s.Now())
-		l, err := v.letters(pupil, v.today)
+		l, err := v.dayCodes(pupil, v.today)
 		s.Must(err)
 		if got := l.mark(1).Code; got != want {
 			s.T.Errorf("pupil %d has %v, want %v", pupil, got, want)

@@ -87,8 +87,8 @@ type leaderState struct {
 	settings      Settings
 	adoptionState // survives new settings
 	watcher
-	bundles map[uint64]bundle     // by machine, its check-ins that await an administrator
-	shifts  incomplete.ShiftIndex // the records that a pending time correction would move
+	bundles     map[uint64]bundle              // by machine, its check-ins that await an administrator
+	corrections incomplete.TimeCorrectionIndex // the records that a pending time correction would move
 
 	// lastHeld has the last time at which each open notice had a hold, or else the time at which this leader first saw
 	// the notice.
@@ -302,9 +302,10 @@ func (s *Sender) readHolds(ctx context.Context, holds map[uint64][]Hold) error {
 	reasons := s.cfg.Incomplete()
 	return s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) (err error) {
 		in := holdChecker{
-			view: s.view(tx), watcher: &s.leading.watcher, shifts: &s.leading.shifts, reasons: reasons, away: away,
+			view: s.view(tx), watcher: &s.leading.watcher, corrections: &s.leading.corrections, reasons: reasons,
+			away: away,
 		}
-		if err := in.shifts.Follow(tx); err != nil {
+		if err := in.corrections.Follow(tx); err != nil {
 			return err
 		}
 		if err := s.leading.follow(in.view); err != nil {

@@ -58,7 +58,7 @@ func (v *view) illnesses(p plan) (all []store.Notice, err error) {
 			continue
 		}
 		if !n.MayHaveArrived() { // The time to undo a mistake, passageWait, counts from the last entry.
-			entered, err := v.lastEntry(p.letters)
+			entered, err := v.lastEntry(p.dayCodes)
 			if err != nil {
 				return nil, err
 			}
@@ -119,7 +119,7 @@ func (p plan) illness(phone attendance.PhoneNumber) store.Notice {
 
 // isByGuardian reports whether a guardian has asked for the leave, and so needs no message. For example, the mother
 // reports her child sick from 10:00, and the front desk sends the child home when she arrives at 10:15.
-func (l letters) isByGuardian(home attendance.Illness) bool {
+func (l dayCodes) isByGuardian(home attendance.Illness) bool {
 	return home.ByGuardian || slices.ContainsFunc(l.facts.Entered, func(f attendance.Fact) bool {
 		n, _ := f.Content.(attendance.Note)
 		stands := n.State == attendance.Requested || n.State == attendance.Approved
@@ -128,7 +128,7 @@ func (l letters) isByGuardian(home attendance.Illness) bool {
 }
 
 // lastEntry returns the time of the last change of a pupil's notes and corrections around a day; 0 for none.
-func (v *view) lastEntry(l letters) (attendance.Millis, error) {
+func (v *view) lastEntry(l dayCodes) (attendance.Millis, error) {
 	for _, f := range slices.Backward(l.facts.Entered) {
 		if f.Kind() != attendance.NoteFact && f.Kind() != attendance.CorrectionFact {
 			continue

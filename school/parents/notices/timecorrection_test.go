@@ -6,15 +6,15 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// proposeShift proposes a time correction for the events that enter stores.
-func (s *school) proposeShift(by attendance.Millis, enter func()) (decline func()) {
-	shift := attendance.Shift{First: s.Meta().Seq + 1, By: by, State: attendance.ShiftOffered}
-	shift.From = s.Now()
+// proposeTimeCorrection proposes a time correction for the events that enter stores.
+func (s *school) proposeTimeCorrection(by attendance.Millis, enter func()) (decline func()) {
+	correction := attendance.TimeCorrection{First: s.Meta().Seq + 1, By: by, State: attendance.TimeCorrectionOffered}
+	correction.From = s.Now()
 	enter()
-	shift.Last, shift.Until = s.Meta().Seq, s.Now()+1
-	s.Do(attendance.PutShift{Shift: shift})
-	shift.State = attendance.ShiftDeclined
-	return func() { s.Do(attendance.PutShift{Shift: shift}) }
+	correction.Last, correction.Until = s.Meta().Seq, s.Now()+1
+	s.Do(attendance.PutTimeCorrection{TimeCorrection: correction})
+	correction.State = attendance.TimeCorrectionDeclined
+	return func() { s.Do(attendance.PutTimeCorrection{TimeCorrection: correction}) }
 }
 
 func TestTimeCorrectionHoldsOnlyTheMessagesOfItsDaysAndClasses(t *testing.T) {
@@ -32,7 +32,7 @@ func TestTimeCorrectionHoldsOnlyTheMessagesOfItsDaysAndClasses(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newSchool(t)
 			s.jump(tt.clock)
-			decline := s.proposeShift(tt.by, func() { s.arrive(2) })
+			decline := s.proposeTimeCorrection(tt.by, func() { s.arrive(2) })
 			s.morning(1, 11)
 			s.runUntil("08:02")
 			s.wantStates("1 absent "+tt.want, "11 absent sent")
@@ -51,7 +51,7 @@ func TestTimeCorrectionDelaysOnlyTheRetractionsOfItsPupils(t *testing.T) {
 	s.taken = nil
 
 	s.jump("15:20")
-	decline := s.proposeShift(15*hour, func() { s.note(1, attendance.Sick, attendance.Approved) })
+	decline := s.proposeTimeCorrection(15*hour, func() { s.note(1, attendance.Sick, attendance.Approved) })
 	s.jump("30:30")
 	s.note(2, attendance.Sick, attendance.Approved)
 	s.runUntil("30:31")
@@ -66,7 +66,7 @@ func TestTimeCorrectionWithoutAnAmountHoldsMessagesUpToTheDayOfItsStep(t *testin
 	s := newSchool(t)
 	s.jump("-57:00") // Monday's first check-in is stored under Friday.
 	start := attendance.ClockRun{Began: s.Now(), After: s.Now(), IsStart: true}
-	s.proposeShift(0, func() {
+	s.proposeTimeCorrection(0, func() {
 		s.arrive(1)
 		start.First = s.Meta().Seq + 1
 	})

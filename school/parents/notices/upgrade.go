@@ -264,7 +264,7 @@ func (p plan) differsByRule(n store.Notice) bool {
 }
 
 // hasLeaveBefore reports whether a note for the day was approved before an event.
-func (l letters) hasLeaveBefore(seq uint64) bool {
+func (l dayCodes) hasLeaveBefore(seq uint64) bool {
 	return slices.ContainsFunc(l.facts.Entered, func(f attendance.Fact) bool {
 		note, _ := f.Content.(attendance.Note)
 		return note.State == attendance.Approved && note.Includes(l.day) && f.Seq < seq

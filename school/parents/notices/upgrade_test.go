@@ -177,7 +177,7 @@ func TestUpgradeKeepsARetractionWaitingForATimeCorrection(t *testing.T) {
 	s := newOldSchool(t, 1)
 	s.sendAsBefore(1)
 	s.jump("15:20")
-	decline := s.proposeShift(15*hour, func() { s.checkOut(11) })
+	decline := s.proposeTimeCorrection(15*hour, func() { s.checkOut(11) })
 	s.jump("30:30")
 	s.correct(1, attendance.Sick)
 	s.Put(attendance.Notice{

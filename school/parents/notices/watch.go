@@ -126,7 +126,7 @@ func (w *watcher) apply(v *view, e attendance.Event) error {
 		if d.Kind == attendance.In || isDelayed(e.At, d) {
 			w.recent.addTap(e.At, d.UserID, d)
 		}
-		if effect.Letters { // Attendance codes may have changed.
+		if effect.Codes { // Attendance codes may have changed.
 			return w.noteClassmates(v, e.At, d)
 		}
 	case attendance.Fact:
@@ -330,7 +330,7 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 		p.returned, p.isTakenBack = w.returned[d.pupil], w.deleted[d]
 		changed = append(changed, p.changes()...)
 		delete(w.unknown, d)
-		if slices.Contains(p.Letters().Codes(), attendance.Unknown) {
+		if slices.Contains(p.Codes().Unpadded(), attendance.Unknown) {
 			w.unknown[d] = true
 		}
 		w.next = min(w.next, cmp.Or(p.nextDue(), w.next))

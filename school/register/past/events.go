@@ -18,7 +18,7 @@ type factID struct {
 func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	effect := e.Effect(tx.Params().Zone)
 	// Letters is whether the event may have changed any attendance code.
-	if !effect.Letters || x.keepsRole(e) {
+	if !effect.Codes || x.keepsRole(e) {
 		return nil
 	}
 

@@ -42,20 +42,20 @@ type deletions struct {
 
 // Days contains one person's attendance codes on consecutive days.
 type Days struct {
-	Since   attendance.Day
-	Letters []attendance.Letters // one element per day from Since on, with the code of each block of school hours
+	Since attendance.Day
+	Codes []attendance.DayCodes // one element per day from Since on, with the code of each block of school hours
 
 	// Groups contains the days on which the person was a member of each group. Classless contains the days on which a
-	// pupil was only in clubs. Both are copied from attendance.JudgeInput, and are valid only for these days.
+	// pupil was only in clubs. Both are copied from attendance.EvalInput, and are valid only for these days.
 	Groups    map[uint64]attendance.DaySet
 	Classless attendance.DaySet
 }
 
-func (d Days) until() attendance.Day { return d.Since + attendance.Day(len(d.Letters)) }
+func (d Days) until() attendance.Day { return d.Since + attendance.Day(len(d.Codes)) }
 
 // Within returns the part of the days in a period, which must lie within them.
 func (d Days) Within(p attendance.DayRange) Days {
-	return Days{p.Since, d.Letters[p.Since-d.Since : p.Until-d.Since], d.Groups, d.Classless}
+	return Days{p.Since, d.Codes[p.Since-d.Since : p.Until-d.Since], d.Groups, d.Classless}
 }
 
 // join returns the part of d before later.Since, followed by later.
@@ -67,8 +67,8 @@ func (d Days) join(later Days) Days {
 	for id, days := range later.Groups {
 		groups[id] = splice(groups[id], later.Since, days)
 	}
-	letters := slices.Concat(d.Letters[:later.Since-d.Since], later.Letters)
-	return Days{d.Since, letters, groups, splice(d.Classless, later.Since, later.Classless)}
+	codes := slices.Concat(d.Codes[:later.Since-d.Since], later.Codes)
+	return Days{d.Since, codes, groups, splice(d.Classless, later.Since, later.Classless)}
 }
 
 // splice returns the days of earlier that precede a day, and the days of later from that day on.
@@ -87,7 +87,7 @@ type Person struct {
 	Added int // days that the read has added to the cache
 }
 
-// Read returns the attendance codes of some users in a period, as [store.Turnouts.Letters] would. The period must have
+// Read returns the attendance codes of some users in a period, as [store.Turnouts.Codes] would. The period must have
 // at least one day. Read takes past days from the cache, and checks no permissions. If another caller has read a newer
 // state, the past days may be those of that state.
 func (x *Index) Read(
@@ -104,22 +104,22 @@ func (x *Index) Read(
 	if err != nil {
 		return nil, err
 	}
-	judged, err := tx.Turnouts(p.open, now).Letters(users)
+	evaluated, err := tx.Turnouts(p.open, now).Codes(users)
 	if err != nil {
 		return nil, err
 	}
-	return x.complete(p, judged, days), nil
+	return x.complete(p, evaluated, days), nil
 }
 
 // complete joins the cached and the computed days of a read. It caches the result, unless an event has discarded days
 // since the plan was made.
-func (x *Index) complete(p readPlan, judged []store.Judged, days attendance.DayRange) []Person {
+func (x *Index) complete(p readPlan, evaluated []store.UserCodes, days attendance.DayRange) []Person {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	all := make([]Person, len(judged))
+	all := make([]Person, len(evaluated))
 	mayKeep := p.mayKeep && p.discards == x.discards
-	for i, j := range judged {
-		whole := p.kept[i].join(Days{p.open.Since, j.Letters, j.Facts.Groups, j.Facts.Classless})
+	for i, j := range evaluated {
+		whole := p.kept[i].join(Days{p.open.Since, j.Codes, j.Facts.Groups, j.Facts.Classless})
 		all[i] = Person{User: j.User, Days: whole.Within(days)}
 		if mayKeep && p.over >= x.people[j.User.ID].until() { // Reading an old period must not evict newer days.
 			x.people[j.User.ID] = whole.Within(attendance.DayRange{Since: whole.Since, Until: p.over})

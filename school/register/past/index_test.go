@@ -26,7 +26,7 @@ func TestEventDiscardsOnlyTheDaysThatItMayChange(t *testing.T) {
 			if err := x.follow(tx); err != nil {
 				return err
 			}
-			kept = len(x.people[1].Letters)
+			kept = len(x.people[1].Codes)
 			_, err := x.Read(tx, []uint64{1}, attendance.DayRange{Since: first, Until: today + 1}, s.Now())
 			return err
 		}))
@@ -92,20 +92,20 @@ func TestReadThatAnEventOvertakesIsNotCached(t *testing.T) {
 	} {
 		var x Index
 		var p readPlan
-		var judged []store.Judged
+		var evaluated []store.UserCodes
 		s.Must(s.State.View(func(tx *store.ReadTx) (err error) {
 			p, err = x.plan(tx, users, days, s.Now())
 			if err != nil {
 				return err
 			}
-			judged, err = tx.Turnouts(p.open, s.Now()).Letters(users)
+			evaluated, err = tx.Turnouts(p.open, s.Now()).Codes(users)
 			return err
 		}))
 
 		s.Do(c.body)
 		s.Must(s.State.View(x.follow))
-		x.complete(p, judged, days)
-		if kept := len(x.people[users[0]].Letters); kept != c.kept {
+		x.complete(p, evaluated, days)
+		if kept := len(x.people[users[0]].Codes); kept != c.kept {
 			t.Errorf("%s leaves %d days in the cache, want %d", c.name, kept, c.kept)
 		}
 	}

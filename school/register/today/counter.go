@@ -211,7 +211,7 @@ func (c *count) addCorrections(tx source, user uint64) error {
 		}
 		day = f.Running(tx.now).Day
 	}
-	marked := isMarkedPresent(attendance.JudgeInput{Entered: entered, Observations: observed}, day)
+	marked := isMarkedPresent(attendance.EvalInput{Entered: entered, Observations: observed}, day)
 	if marked || c.people[user] != nil {
 		c.change(tx, user, func(p *person) { p.marked = marked })
 	}
@@ -220,7 +220,7 @@ func (c *count) addCorrections(tx source, user uint64) error {
 
 // isMarkedPresent reports whether a day has a present or late mark for a person, or a correction that sets Present,
 // Late or an arrival.
-func isMarkedPresent(f attendance.JudgeInput, day attendance.Day) bool {
+func isMarkedPresent(f attendance.EvalInput, day attendance.Day) bool {
 	for session := range uint8(attendance.MaxSessions) {
 		s := f.Corrections(day, session+1)
 		// A corrected code takes precedence over a corrected arrival time and over a teacher's mark.
@@ -235,13 +235,13 @@ func isMarkedPresent(f attendance.JudgeInput, day attendance.Day) bool {
 
 // scheduleOf returns the facts that determine a user's running session. It also narrows c.steady to the period in which
 // that session stays the same.
-func (c *count) scheduleOf(tx source, user uint64) (attendance.JudgeInput, error) {
+func (c *count) scheduleOf(tx source, user uint64) (attendance.EvalInput, error) {
 	f, err := tx.register.Schedule(user)
 	if err != nil {
 		return f, err
 	}
 	// Notes and corrections move no session, and would shorten the span to a minute.
-	f.Entered = slices.DeleteFunc(f.Entered, attendance.Fact.IsAboutLetters)
+	f.Entered = slices.DeleteFunc(f.Entered, attendance.Fact.IsAboutCodes)
 	c.steady = c.steady.Within(f.Steady(c.day, tx.now))
 	return f, nil
 }
@@ -250,7 +250,7 @@ func (c *count) scheduleOf(tx source, user uint64) (attendance.JudgeInput, error
 func (c *count) addEvent(tx source, e attendance.Event) error {
 	effect := e.Effect(tx.Params().Zone)
 	// Letters is whether the event may have changed any attendance code.
-	if !effect.Letters {
+	if !effect.Codes {
 		return nil
 	}
 	if e.Type == attendance.RecordWithdrawn {

@@ -69,7 +69,7 @@ func (x *Index) read(
 		}
 	}
 	for _, p := range outdated {
-		if err := judge(tx, class, p, now, kept); err != nil {
+		if err := evaluate(tx, class, p, now, kept); err != nil {
 			return nil, err
 		}
 	}
@@ -84,15 +84,15 @@ func (x *Index) read(
 	return all, nil
 }
 
-// judge computes the state of a class on some days, and stores it in a map.
-func judge(
+// evaluate computes the state of a class on some days, and stores it in a map.
+func evaluate(
 	tx *store.ReadTx, class uint64, days attendance.DayRange, now attendance.Millis, into map[attendance.Day]classDay,
 ) error {
 	members, err := tx.MembersDuring(class, days)
 	if err != nil {
 		return err
 	}
-	judged, err := tx.Turnouts(days, now).Letters(members)
+	evaluated, err := tx.Turnouts(days, now).Codes(members)
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func judge(
 	}
 
 	for day := days.Since; day < days.Until; day++ {
-		state := countDay(judged, class, day, int(day-days.Since))
+		state := countDay(evaluated, class, day, int(day-days.Since))
 		isOfDay := func(f attendance.Fact) bool { return f.Days().Has(day) }
 		state.hadSchool = state.hadSchool || slices.ContainsFunc(calls, isOfDay)
 		state.minute = cacheMinute(tx, day, now)
@@ -113,17 +113,17 @@ func judge(
 
 // countDay returns the state of a day from the attendance codes of a class's pupils. index is the day's position in
 // their Letters.
-func countDay(judged []store.Judged, class uint64, day attendance.Day, index int) (state classDay) {
+func countDay(evaluated []store.UserCodes, class uint64, day attendance.Day, index int) (state classDay) {
 	var come, missing [attendance.MaxSessions]int
-	for i := range judged {
-		j := &judged[i]
+	for i := range evaluated {
+		j := &evaluated[i]
 		if j.User.Role != attendance.Student || !j.Facts.InClass(day, class) {
 			continue
 		}
 		// The length of Groups is checked first only because it is cheaper.
 		state.isShared = state.isShared || (len(j.Facts.Groups) > 1 && len(j.Facts.Classes(day)) > 1)
 
-		for session, code := range j.Letters[index] {
+		for session, code := range j.Codes[index] {
 			switch code {
 			case attendance.Present, attendance.Late:
 				come[session]++
@@ -158,7 +158,7 @@ func (x *Index) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
 func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	effect := e.Effect(tx.Params().Zone)
 	// Letters is whether the event may have changed any attendance code.
-	if !effect.Letters {
+	if !effect.Codes {
 		return nil
 	}
 	if effect.Everyone {

@@ -53,7 +53,7 @@ func notesOf(s *access.Scope, row recap.Row, days attendance.DayRange) (notes []
 	}
 
 	// A row has no attendance code on the days on which its person was not in the group.
-	isInGroup := func(day attendance.Letters) bool { return day != attendance.Letters{} }
+	isInGroup := func(day attendance.DayCodes) bool { return day != attendance.DayCodes{} }
 	for _, f := range stored {
 		n, isNote := facts.Shown(s, f).Content.(attendance.Note)
 		if !isNote || n.State == attendance.Withdrawn || !facts.Sees(s, f) {

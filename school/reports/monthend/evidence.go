@@ -87,7 +87,7 @@ func (m Month) readDisputes(s *access.Scope, register *store.Register, group rec
 			return Roll{}, err
 		}
 		for day := m.Days.Since; day < m.Days.Until; day++ {
-			for i, mark := range attendance.Judge(facts, day, s.Now()).Marks {
+			for i, mark := range attendance.Evaluate(facts, day, s.Now()).Marks {
 				d, isOpen := facts.Dispute(attendance.DatedSession{Day: day, Number: uint8(i + 1)}, mark)
 				if isOpen && d.Tick.GroupID == group.GroupID {
 					disputed.Sessions.Insert(recap.Session{Day: day, Number: uint8(i + 1)})

@@ -71,15 +71,15 @@ func (s *school) want(want Progress) {
 			return err
 		}
 
-		var judged Progress
+		var evaluated Progress
 		for _, sheet := range m.Sheets {
-			judged.Closed += len(sheet.Revisions)
+			evaluated.Closed += len(sheet.Revisions)
 			if sheet.NeedsClosing() {
-				judged.Waiting++
+				evaluated.Waiting++
 			}
 		}
-		if got != want || judged != want {
-			s.T.Errorf("the progress is %+v, and the sheets have %+v; want %+v", got, judged, want)
+		if got != want || evaluated != want {
+			s.T.Errorf("the progress is %+v, and the sheets have %+v; want %+v", got, evaluated, want)
 		}
 		return nil
 	})

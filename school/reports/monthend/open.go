@@ -129,8 +129,8 @@ func (m Month) readGap(s *access.Scope, register *store.Register, row recap.Row)
 		return gap, err
 	}
 
-	for i, letters := range row.Days {
-		for index, code := range letters {
+	for i, codes := range row.Days {
+		for index, code := range codes {
 			x := recap.Session{Day: m.Days.Since + attendance.Day(i), Number: uint8(index + 1)}
 			isUnexplained := code == attendance.Absent && !facts.Absence(x.Day, x.Number).IsCorrected
 			if isUnexplained || (code == attendance.Unknown && row.ID == s.Viewer.ID) {

@@ -46,7 +46,7 @@ func classesAmong(all recap.Contents) recap.Contents {
 }
 
 // IsTooLarge reports whether the documents of all groups are too large for one file, and must be read in parts.
-func (c Contents) IsTooLarge() bool { return c.Groups.People()*c.Days.Len() > recap.MaxLetters }
+func (c Contents) IsTooLarge() bool { return c.Groups.People()*c.Days.Len() > recap.MaxCodes }
 
 // Papers are the documents that a school signs for a month, or some of them.
 type Papers struct {

@@ -153,7 +153,7 @@ func (x *ChangeIndex) expire(tx *store.ReadTx, e attendance.Event) error {
 
 	effect := e.Effect(tx.Params().Zone)
 	// Ignore an event that changes no attendance code, or only days after all checked months.
-	if !effect.Letters || effect.Days.Since >= x.end {
+	if !effect.Codes || effect.Days.Since >= x.end {
 		return nil
 	}
 	users, err := tx.UsersOf(effect)

@@ -77,7 +77,7 @@ func (r reader) coveredGroup(group uint64) uint64 {
 
 // gapsOf returns the gaps of a row: days that do not count, between days that do. For example, a pupil leaves one class
 // on 1 March and joins the next on 15 March. Days after the person's last day in the group are not a gap.
-func (r reader) gapsOf(row Row, facts *attendance.JudgeInput, group uint64) attendance.DaySet {
+func (r reader) gapsOf(row Row, facts *attendance.EvalInput, group uint64) attendance.DaySet {
 	stays := facts.Groups[group].Within(r.Days)
 	if r.View == Days || len(stays) == 0 {
 		return nil

@@ -20,7 +20,7 @@ import (
 //
 // A report card has them in every class of the pupil. The view Totals has only the days in one class, so there they
 // count in the classes that [classesWithTotals] returns. They still replace their days in the pupil's other classes.
-func (r reader) readEarlierTotals(row *Row, facts *attendance.JudgeInput, group uint64) error {
+func (r reader) readEarlierTotals(row *Row, facts *attendance.EvalInput, group uint64) error {
 	if row.Role != attendance.Student || row.Erased || (r.View != ReportCard && isMonth(r.Days)) {
 		return nil
 	}
@@ -49,7 +49,7 @@ func (r reader) readEarlierTotals(row *Row, facts *attendance.JudgeInput, group 
 
 // classesWithTotals returns the classes in which a pupil's earlier totals count: those of the next school day of the
 // period on which the pupil has a class, or else the pupil's last classes before it.
-func classesWithTotals(facts *attendance.JudgeInput, x attendance.EarlierTotals, period attendance.DayRange) []uint64 {
+func classesWithTotals(facts *attendance.EvalInput, x attendance.EarlierTotals, period attendance.DayRange) []uint64 {
 	calendar := classlist.CalendarOf(facts)
 	for day := x.Last + 1; day < period.Until; day++ {
 		classes := facts.Classes(day)
@@ -67,7 +67,7 @@ func classesWithTotals(facts *attendance.JudgeInput, x attendance.EarlierTotals,
 }
 
 // wasInClass reports whether a group is a class, and a pupil was a member of it on any of some days.
-func wasInClass(facts *attendance.JudgeInput, group uint64, days attendance.DayRange) bool {
+func wasInClass(facts *attendance.EvalInput, group uint64, days attendance.DayRange) bool {
 	stay, isMember := facts.Groups[group].Find(days)
 	return isMember && facts.InClass(max(stay.Since, days.Since), group)
 }

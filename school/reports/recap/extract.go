@@ -65,10 +65,10 @@ func (r reader) limit(s *Sheet) error {
 			return err
 		}
 		first, sees := visible.Find(r.Days)
-		for i, letters := range row.Days {
+		for i, codes := range row.Days {
 			if !visible.Overlaps(r.grantingDays(r.Days.Since + attendance.Day(i))) {
-				row.Days[i] = attendance.Letters{}
-				s.IsPartial = s.IsPartial || IsSchoolDay(letters)
+				row.Days[i] = attendance.DayCodes{}
+				s.IsPartial = s.IsPartial || IsSchoolDay(codes)
 			}
 		}
 		if i := slices.IndexFunc(row.Days, IsSchoolDay); i >= 0 {

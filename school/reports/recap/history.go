@@ -30,7 +30,7 @@ type Revision struct {
 type Change struct {
 	Name     string
 	Day      attendance.Day
-	From, To attendance.Letters // zero if the revision does not list the person on that day
+	From, To attendance.DayCodes // zero if the revision does not list the person on that day
 
 	FromMinutes, ToMinutes attendance.WorkMinutes
 }
@@ -163,13 +163,13 @@ func (x Revision) Describe(limit int, l sheet.Language) (lines []string) {
 	if x.IsRenewal {
 		return []string{l.Text("sheet.renewed")}
 	}
-	letters := func(day attendance.Letters) string {
+	codes := func(day attendance.DayCodes) string {
 		return cmp.Or(DayCell(l, day).Text, l.Text("sheet.unlisted"))
 	}
 	for _, c := range x.Changes[:min(limit, len(x.Changes))] {
 		line := l.Text("sheet.change.minutes", c.Name, minutesText(c.FromMinutes), minutesText(c.ToMinutes))
 		if c.Day != 0 {
-			line = fmt.Sprintf("%s, %s: %s → %s", c.Name, l.Date(c.Day.Time()), letters(c.From), letters(c.To))
+			line = fmt.Sprintf("%s, %s: %s → %s", c.Name, l.Date(c.Day.Time()), codes(c.From), codes(c.To))
 		}
 		lines = append(lines, line)
 	}

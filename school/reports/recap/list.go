@@ -12,13 +12,13 @@ import (
 // long for one page, so some sheets may be outlines: they have a name, but no rows.
 type List struct {
 	Sheets []Sheet
-	// IsTooLarge reports whether the selection exceeds MaxLetters, so that some sheets may be outlines. It is always
+	// IsTooLarge reports whether the selection exceeds MaxCodes, so that some sheets may be outlines. It is always
 	// set if the list was read with a start group.
 	IsTooLarge bool
 }
 
 // ReadList returns the sheets for a page that lists the groups. It computes sheets from the group with the id start on,
-// or from the first group if start is 0, until it has computed MaxLetters attendance codes. The other sheets are
+// or from the first group if start is 0, until it has computed MaxCodes attendance codes. The other sheets are
 // outlines.
 func ReadList(ctx context.Context, s *access.Scope, sel Selection, start uint64) (l List, err error) {
 	codes, started := 0, start == 0
@@ -30,10 +30,10 @@ func ReadList(ctx context.Context, s *access.Scope, sel Selection, start uint64)
 	}
 	r.skips = func(g attendance.Group) bool {
 		started = started || g.ID == start
-		return !started || codes > MaxLetters
+		return !started || codes > MaxCodes
 	}
 	l.Sheets, err = r.read(s)
-	l.IsTooLarge = codes > MaxLetters || start != 0
+	l.IsTooLarge = codes > MaxCodes || start != 0
 	return l, err
 }
 

@@ -25,9 +25,9 @@ func (s Session) compare(other Session) int {
 type NotTaken []Session
 
 // Add adds the sessions whose attendance code is unknown. days contains the codes of consecutive days from since on.
-func (n *NotTaken) Add(since attendance.Day, days ...attendance.Letters) {
-	for i, letters := range days {
-		for index, code := range letters {
+func (n *NotTaken) Add(since attendance.Day, days ...attendance.DayCodes) {
+	for i, codes := range days {
+		for index, code := range codes {
 			if code == attendance.Unknown {
 				n.Insert(Session{since + attendance.Day(i), uint8(index + 1)})
 			}

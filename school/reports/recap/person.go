@@ -14,9 +14,9 @@ type PersonTotals struct {
 	Coverage  attendance.Coverage // the part of the semester in which the person's attendance counts
 	IsExtract bool                // Totals omits school days that the caller may not see
 
-	Parts []PersonPart         // ascending; their sum is Totals
-	Last  attendance.Day       // the last school day that is counted from attendance codes; 0 for none
-	Days  []attendance.Letters // the counted attendance codes, from the start of the semester up to Last
+	Parts []PersonPart          // ascending; their sum is Totals
+	Last  attendance.Day        // the last school day that is counted from attendance codes; 0 for none
+	Days  []attendance.DayCodes // the counted attendance codes, from the start of the semester up to Last
 
 	row       Row    // has the user and the gaps
 	lastClass uint64 // the id of the person's class on the day Last; 0 for none
@@ -42,28 +42,28 @@ func ReadPersonTotals(s *access.Scope, user uint64, day attendance.Day) (PersonT
 	if err != nil {
 		return PersonTotals{}, err
 	}
-	judged, err := s.Turnouts(days, s.Now()).Letters([]uint64{user})
+	evaluated, err := s.Turnouts(days, s.Now()).Codes([]uint64{user})
 	if err != nil {
 		return PersonTotals{}, err
 	}
 
 	// Build the person's row of a report card, which loads the totals from the paper register.
-	person := &judged[0]
-	row := Row{User: u, Days: person.Letters, Coverage: person.Facts.Coverage(days, 0)}
+	person := &evaluated[0]
+	row := Row{User: u, Days: person.Codes, Coverage: person.Facts.Coverage(days, 0)}
 	if err := r.readEarlierTotals(&row, &person.Facts, 0); err != nil {
 		return PersonTotals{}, err
 	}
 
 	// Keep the school days up to today that the caller may see, and that no copied totals replace.
 	sum := PersonTotals{Coverage: row.Coverage, row: Row{User: u}}
-	for i, letters := range row.Days {
+	for i, codes := range row.Days {
 		day := days.Since + attendance.Day(i)
-		isCounted := day <= s.Today() && IsSchoolDay(letters) && !row.isReplaced(day)
+		isCounted := day <= s.Today() && IsSchoolDay(codes) && !row.isReplaced(day)
 		if isCounted && visible.Overlaps(day.Only()) {
 			sum.Last = day
 			continue
 		}
-		row.Days[i] = attendance.Letters{}
+		row.Days[i] = attendance.DayCodes{}
 		sum.IsExtract = sum.IsExtract || isCounted
 	}
 

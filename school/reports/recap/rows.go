@@ -27,9 +27,9 @@ func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {
 	return rows, nil
 }
 
-// judgedRows computes the current rows of a group from the check-ins and other stored facts. They are sorted by user
+// computedRows computes the current rows of a group from the check-ins and other stored facts. They are sorted by user
 // id.
-func (r reader) judgedRows(group uint64) (rows []Row, err error) {
+func (r reader) computedRows(group uint64) (rows []Row, err error) {
 	closed, err := r.lastRevision(group)
 	if err != nil {
 		return nil, err
@@ -47,7 +47,7 @@ func (r reader) judgedRows(group uint64) (rows []Row, err error) {
 
 	// Compute the attendance codes of all candidates for this group's sheet.
 	r.turnouts.Sheet = group
-	all, err := r.turnouts.Letters(candidates)
+	all, err := r.turnouts.Codes(candidates)
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +95,7 @@ func (r reader) candidates(group uint64, closed attendance.Closing) ([]uint64, e
 
 // lists reports whether a person has a row on the group's sheet. closed is the last revision, or zero in an open month.
 // In a closed month, a change of membership adds or removes a row only if it affects a school day.
-func (r reader) lists(person *store.Judged, group uint64, closed attendance.Closing) bool {
+func (r reader) lists(person *store.UserCodes, group uint64, closed attendance.Closing) bool {
 	stay, calendar := person.Facts.Groups[group], classlist.CalendarOf(&person.Facts)
 	line, isSigned := closed.Line(person.User.ID)
 	switch {
@@ -115,18 +115,18 @@ func (r reader) lists(person *store.Judged, group uint64, closed attendance.Clos
 }
 
 // IsSchoolDay reports whether a person had or will have school on a day with these attendance codes.
-func IsSchoolDay(l attendance.Letters) bool { return l[0] != 0 && l[0] != attendance.NoSchool }
+func IsSchoolDay(l attendance.DayCodes) bool { return l[0] != 0 && l[0] != attendance.NoSchool }
 
 // rowOf returns a person's days in a group. A report card also includes the days in earlier groups.
-func (r reader) rowOf(person *store.Judged, group uint64) Row {
+func (r reader) rowOf(person *store.UserCodes, group uint64) Row {
 	facts, today := &person.Facts, r.Today()
-	row := Row{User: person.User, Days: person.Letters, Coverage: facts.Coverage(r.Days, r.coveredGroup(group))}
-	for i, letters := range row.Days {
+	row := Row{User: person.User, Days: person.Codes, Coverage: facts.Coverage(r.Days, r.coveredGroup(group))}
+	for i, codes := range row.Days {
 		day := r.Days.Since + attendance.Day(i)
 		if facts.InAny(day, group) || (r.View == ReportCard && facts.Groups[group].Overlaps(day.Onwards())) {
-			row.Days[i] = counted(letters, day > today)
+			row.Days[i] = counted(codes, day > today)
 		} else {
-			row.Days[i] = attendance.Letters{}
+			row.Days[i] = attendance.DayCodes{}
 		}
 	}
 

@@ -66,8 +66,8 @@ func SchoolOf(sheets []Sheet) (school School) {
 		if len(row.Earlier) > 0 {
 			school.withEarlier++
 		}
-		for i, letters := range row.Days {
-			if IsSchoolDay(letters) && letters[0] != attendance.NotYet {
+		for i, codes := range row.Days {
+			if IsSchoolDay(codes) && codes[0] != attendance.NotYet {
 				days[i] = true
 			}
 		}
@@ -82,9 +82,9 @@ func SchoolOf(sheets []Sheet) (school School) {
 // merged returns a pupil's row with the days and the earlier totals that only her row in another class contains.
 func (row Row) merged(other Row, since attendance.Day) Row {
 	row.Days = slices.Clone(row.Days)
-	for i, letters := range other.Days {
+	for i, codes := range other.Days {
 		if !IsSchoolDay(row.Days[i]) {
-			row.Days[i] = letters
+			row.Days[i] = codes
 		}
 	}
 

@@ -52,7 +52,7 @@ type Sheet struct {
 type Row struct {
 	attendance.User
 	First attendance.Day // the person's first school day, or else her first day, that the caller may see
-	Days  []attendance.Letters
+	Days  []attendance.DayCodes
 	Tally
 	Coverage attendance.Coverage    // zero in a row that is read from a revision
 	Gaps     attendance.DaySet      // uncounted days after Coverage.Since; never set in the view Days
@@ -105,9 +105,9 @@ func (s Sheet) differsBeyond(users []uint64) bool {
 	return !slices.EqualFunc(others(last), others(s.next()), last.Vouches)
 }
 
-// MaxLetters limits the attendance codes ("letters") in one request: the number of people times the number of days. It
+// MaxCodes limits the attendance codes ("letters") in one request: the number of people times the number of days. It
 // allows a semester of 1,600 pupils. A background job may read more.
-const MaxLetters = 300_000
+const MaxCodes = 300_000
 
 var (
 	errTooLarge = problem.New(problem.CodeManyDays, "Select one group or fewer days, or start a job with POST /reports/recap.")
@@ -115,12 +115,12 @@ var (
 )
 
 // Read returns the sheets that the caller may see, sorted by grade and name. Pupils get only their own rows. Unless a
-// group is selected, empty sheets are omitted. Read fails if the selection exceeds MaxLetters.
+// group is selected, empty sheets are omitted. Read fails if the selection exceeds MaxCodes.
 func Read(ctx context.Context, s *access.Scope, sel Selection) ([]Sheet, error) {
-	letters := 0
+	codes := 0
 	return ReadEach(s, sel, func() error {
-		letters += sel.Days.Len()
-		if letters > MaxLetters {
+		codes += sel.Days.Len()
+		if codes > MaxCodes {
 			return errTooLarge
 		}
 		return ctx.Err()
@@ -307,7 +307,7 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 		s.HasMinutes, s.isStored = x.HasMinutes, true
 		s.Rows, err = r.storedRows(x)
 	} else {
-		s.Rows, err = r.judgedRows(g.ID)
+		s.Rows, err = r.computedRows(g.ID)
 	}
 	if err != nil {
 		return s, err
@@ -358,15 +358,15 @@ func (s *Sheet) sum() {
 	}
 }
 
-// LettersOf returns the attendance codes of a day's computed result, one for each session (block of school hours). On a
+// CodesOf returns the attendance codes of a day's computed result, one for each session (block of school hours). On a
 // future day, every session has the code NotYet, even if leave is already approved.
-func LettersOf(v attendance.Verdict, future bool) attendance.Letters {
-	return counted(v.Letters(), future)
+func CodesOf(v attendance.DayResult, future bool) attendance.DayCodes {
+	return counted(v.Codes(), future)
 }
 
-// counted returns a day's attendance codes as a report counts them; see LettersOf.
-func counted(l attendance.Letters, future bool) attendance.Letters {
-	for i, code := range l.Codes() {
+// counted returns a day's attendance codes as a report counts them; see CodesOf.
+func counted(l attendance.DayCodes, future bool) attendance.DayCodes {
+	for i, code := range l.Unpadded() {
 		if future && code != attendance.NoSchool {
 			l[i] = attendance.NotYet
 		}

@@ -62,10 +62,10 @@ func sign(s *schooltest.School, group uint64, first, second attendance.Code) {
 	s.Put(x)
 }
 
-// wantLetter checks the pupil's attendance code in every view that shows it.
-func wantLetter(s *schooltest.School, day attendance.Day, want attendance.Code) {
+// wantCode checks the pupil's attendance code in every view that shows it.
+func wantCode(s *schooltest.School, day attendance.Day, want attendance.Code) {
 	s.T.Helper()
-	got := make(map[string]attendance.Letters)
+	got := make(map[string]attendance.DayCodes)
 	for _, view := range []recap.View{recap.Days, recap.Totals, recap.ReportCard} {
 		got[string(view)] = readSheet(s, class, view).Rows[pupil-1].Days[day-day.Month().Since]
 	}
@@ -74,37 +74,37 @@ func wantLetter(s *schooltest.School, day attendance.Day, want attendance.Code) 
 		dates := attendance.Dates{First: day, Last: day}
 		page, _, err := register.Days{Dates: dates, UserID: pupil, AsOf: s.Now(), Limit: 1}.Page(scope)
 		s.Must(err)
-		got["list of days"] = page[0].Letters()
+		got["list of days"] = page[0].Codes()
 
 		person, err := register.ReadPerson(scope, pupil, day.Only())
 		s.Must(err)
-		got["person"] = person.Verdict(day).Letters()
+		got["person"] = person.Result(day).Codes()
 
 		report, err := timesheet.Read(s.T.Context(), scope, timesheet.Selection{UserID: pupil, Days: day.Only()})
 		s.Must(err)
-		got["timesheet"] = report.Sheets[0].Days[0].Letters()
+		got["timesheet"] = report.Sheets[0].Days[0].Codes()
 		return none, nil
 	})
 	s.Must(err)
 
-	for reader, letters := range got {
-		if letters[0] != want {
-			s.T.Errorf("%s has %s on %s, want %s", reader, letters[0], day, want)
+	for reader, codes := range got {
+		if codes[0] != want {
+			s.T.Errorf("%s has %s on %s, want %s", reader, codes[0], day, want)
 		}
 	}
 }
 
 func TestLastRevisionDecidesBetweenAbsentAndUnknown(t *testing.T) {
 	s := newClass(t)
-	wantLetter(s, attended, attendance.Absent)
-	wantLetter(s, dark, attendance.Unknown)
+	wantCode(s, attended, attendance.Absent)
+	wantCode(s, dark, attendance.Unknown)
 
 	for i, signed := range [][2]attendance.Code{
 		{attendance.Unknown, attendance.Absent}, {attendance.Absent, attendance.Unknown},
 	} {
 		sign(s, class, signed[0], signed[1])
-		wantLetter(s, attended, signed[0])
-		wantLetter(s, dark, signed[1])
+		wantCode(s, attended, signed[0])
+		wantCode(s, dark, signed[1])
 		if got := readSheet(s, class, recap.Days).Revision; int(got) != i+1 {
 			t.Errorf("the sheet has revision %d, want %d", got, i+1)
 		}
@@ -124,7 +124,7 @@ func TestEntryAboutThePupilOutweighsTheRevision(t *testing.T) {
 		s := newClass(t)
 		sign(s, class, attendance.Absent, attendance.Unknown)
 		s.Put(entry)
-		wantLetter(s, dark, want)
+		wantCode(s, dark, want)
 		if !readSheet(s, class, recap.Days).HasChanged() {
 			t.Errorf("the sheet with %s is no draft", want)
 		}
@@ -137,17 +137,17 @@ func TestClassmatesDoNotChangeASignedAttendanceCode(t *testing.T) {
 	for user := uint64(1); user < pupil; user++ {
 		s.Put(attendance.Correction{UserID: user, Day: dark, Session: 1, Code: attendance.Present, Reason: "hadir"})
 	}
-	wantLetter(s, dark, attendance.Unknown)
+	wantCode(s, dark, attendance.Unknown)
 }
 
 func TestAttendanceCodeOfAClubHoldsOnlyOnItsOwnSheet(t *testing.T) {
 	s := newClass(t)
 	sign(s, club, attendance.Unknown, attendance.Absent)
-	wantLetter(s, attended, attendance.Absent) // The class is still open.
-	wantLetter(s, dark, attendance.Unknown)
+	wantCode(s, attended, attendance.Absent) // The class is still open.
+	wantCode(s, dark, attendance.Unknown)
 
 	sign(s, class, attendance.Absent, attendance.Unknown)
-	wantLetter(s, dark, attendance.Unknown)
+	wantCode(s, dark, attendance.Unknown)
 	for _, group := range []uint64{class, club} {
 		if readSheet(s, group, recap.Days).HasChanged() {
 			t.Errorf("the sheet of group %d is a draft", group)

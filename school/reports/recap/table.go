@@ -255,16 +255,16 @@ func (s Sheet) columns(l sheet.Language) []sheet.Column {
 
 // dayColumns returns a column for each day of the month, and marks the cells that differ from the previous revision.
 func (s Sheet) dayColumns(l sheet.Language) (all []sheet.Column) {
-	earlier := s.earlierLetters()
+	earlier := s.earlierCodes()
 	for day := range s.Days.Len() {
 		cell := func(i int) sheet.Cell {
-			id, letters := s.Rows[i].ID, s.Rows[i].Days[day]
-			c := DayCell(l, letters)
-			if len(letters.Codes()) > 1 {
+			id, codes := s.Rows[i].ID, s.Rows[i].Days[day]
+			c := DayCell(l, codes)
+			if len(codes.Unpadded()) > 1 {
 				c.Class += " two"
 			}
 			if earlier != nil {
-				c.Changed = earlier[id] == nil || earlier[id][day] != letters
+				c.Changed = earlier[id] == nil || earlier[id][day] != codes
 			}
 			return c
 		}
@@ -273,9 +273,9 @@ func (s Sheet) dayColumns(l sheet.Language) (all []sheet.Column) {
 	return all
 }
 
-// earlierLetters returns the attendance codes of the previous revision by user id, or nil if there is no such revision.
+// earlierCodes returns the attendance codes of the previous revision by user id, or nil if there is no such revision.
 // The table marks the cells that differ from it.
-func (s Sheet) earlierLetters() map[uint64][]attendance.Letters {
+func (s Sheet) earlierCodes() map[uint64][]attendance.DayCodes {
 	before := s.Revisions
 	if s.Revision != 0 {
 		before = before[:s.Revision-1]
@@ -283,19 +283,19 @@ func (s Sheet) earlierLetters() map[uint64][]attendance.Letters {
 	if len(before) == 0 {
 		return nil
 	}
-	letters := make(map[uint64][]attendance.Letters)
+	codes := make(map[uint64][]attendance.DayCodes)
 	for _, line := range before[len(before)-1].Lines {
-		letters[line.UserID] = line.Days
+		codes[line.UserID] = line.Days
 	}
-	return letters
+	return codes
 }
 
 // DayCell returns the attendance codes of a day as one cell. Its class is the first code that is not Present, if there
 // is one.
-func DayCell(l sheet.Language, day attendance.Letters) sheet.Cell {
+func DayCell(l sheet.Language, day attendance.DayCodes) sheet.Cell {
 	var letters []string
 	var shown attendance.Code
-	for _, code := range day.Codes() {
+	for _, code := range day.Unpadded() {
 		letters = append(letters, l.Letter(code.String()))
 		if shown <= attendance.Present {
 			shown = code

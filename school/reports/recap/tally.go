@@ -20,7 +20,7 @@ type Tally struct {
 // TallyOf returns a pupil's totals. days contains the attendance codes of consecutive days from since on. earlier
 // contains the pupil's totals from a paper register, as [ReadEarlier] returns them. They replace the codes of their
 // dates in Totals and NotTaken, so that each day counts once.
-func TallyOf(since attendance.Day, days []attendance.Letters, earlier []attendance.EarlierTotals) (t Tally) {
+func TallyOf(since attendance.Day, days []attendance.DayCodes, earlier []attendance.EarlierTotals) (t Tally) {
 	t.Rated.Add(days...)
 	if len(earlier) == 0 && t.Rated[attendance.Unknown] == 0 { // Most pupils need no second pass.
 		t.Totals = t.Rated
@@ -39,7 +39,7 @@ func TallyOf(since attendance.Day, days []attendance.Letters, earlier []attendan
 }
 
 // addDays adds the attendance codes of consecutive days from since on.
-func (t *Tally) addDays(since attendance.Day, days []attendance.Letters) {
+func (t *Tally) addDays(since attendance.Day, days []attendance.DayCodes) {
 	t.Totals.Add(days...)
 	t.NotTaken.Add(since, days...)
 }

@@ -9,9 +9,9 @@ import (
 
 func TestPaperTotalsReplaceTheirDaysAndStayOutOfPercentages(t *testing.T) {
 	const since = attendance.Day(20_000)
-	days := slices.Repeat([]attendance.Letters{{attendance.Present}}, 31)
-	copy(days, slices.Repeat([]attendance.Letters{{attendance.Unknown}}, 10))
-	days[10], days[11] = attendance.Letters{attendance.Absent}, attendance.Letters{attendance.Unknown}
+	days := slices.Repeat([]attendance.DayCodes{{attendance.Present}}, 31)
+	copy(days, slices.Repeat([]attendance.DayCodes{{attendance.Unknown}}, 10))
+	days[10], days[11] = attendance.DayCodes{attendance.Absent}, attendance.DayCodes{attendance.Unknown}
 	paper := []attendance.EarlierTotals{{
 		Dates: attendance.Dates{First: since, Last: since + 9}, Missed: attendance.Missed{Absent: 5},
 	}}
@@ -27,7 +27,7 @@ func TestPaperTotalsReplaceTheirDaysAndStayOutOfPercentages(t *testing.T) {
 	if want := (NotTaken{{since + 11, 1}}); !slices.Equal(got.NotTaken, want) {
 		t.Errorf("got %v not taken, want %v", got.NotTaken, want)
 	}
-	days[0] = attendance.Letters{attendance.Sick} // The school has since entered a day that the paper covers.
+	days[0] = attendance.DayCodes{attendance.Sick} // The school has since entered a day that the paper covers.
 	if sick := TallyOf(since, days, paper).Totals[attendance.Sick]; sick != 0 {
 		t.Errorf("got %v days sick, want those of the paper register", sick.Days())
 	}
@@ -37,7 +37,7 @@ func TestPaperTotalsReplaceTheirDaysAndStayOutOfPercentages(t *testing.T) {
 }
 
 func TestUnknownShareRanksApartFromNoAbsences(t *testing.T) {
-	rank := func(code attendance.Code) int { return TallyOf(0, []attendance.Letters{{code}}, nil).Rank() }
+	rank := func(code attendance.Code) int { return TallyOf(0, []attendance.DayCodes{{code}}, nil).Rank() }
 	unknown := rank(attendance.Unknown)
 	present, sick := rank(attendance.Present), rank(attendance.Sick)
 	if unknown >= present || present >= sick {

@@ -15,10 +15,10 @@ func (m member) withEarlier(period attendance.DayRange) (_ member, err error) {
 		return m, err
 	}
 
-	m.Letters = slices.Clone(m.Letters) // The cache shares them.
+	m.Codes = slices.Clone(m.Codes) // The cache shares them.
 	for _, x := range m.earlier {
 		if days := x.Days().Within(m.coverage.Period); !days.IsEmpty() {
-			clear(m.letters(days))
+			clear(m.codes(days))
 		}
 		if x.First == period.Since && m.calendar.Lacking(period, x).IsEmpty() {
 			m.coverage.Since = m.coverage.Period.Since

@@ -31,15 +31,15 @@ func (t Trend) Points() int { return t.Recent - t.Earlier }
 // figuresOf returns the statistics of consecutive days with their tally. Each day has one attendance code per session,
 // a block of school hours. A streak follows the rule of register.AbsentDays: it skips days without a decided and known
 // attendance code, and ends at any session with a code other than A.
-func (r Rule) figuresOf(tally recap.Tally, days []attendance.Letters) Figures {
+func (r Rule) figuresOf(tally recap.Tally, days []attendance.DayCodes) Figures {
 	f := Figures{Tally: tally, rule: r}
-	for _, letters := range days {
-		if f.Running == 0 && letters[0] != attendance.Absent { // Most days neither begin nor end a streak.
+	for _, codes := range days {
+		if f.Running == 0 && codes[0] != attendance.Absent { // Most days neither begin nor end a streak.
 			continue
 		}
 
 		var t attendance.Totals
-		t.Add(letters)
+		t.Add(codes)
 		switch {
 		case t[attendance.Absent] == attendance.WholeDay:
 			f.Running++
@@ -53,7 +53,7 @@ func (r Rule) figuresOf(tally recap.Tally, days []attendance.Letters) Figures {
 }
 
 // trendOf splits days into the last TrendDays school days and the earlier days, and returns the missed share of each.
-func (r Rule) trendOf(days []attendance.Letters) Trend {
+func (r Rule) trendOf(days []attendance.DayCodes) Trend {
 	const enough = TrendDays * attendance.WholeDay
 	var earlier, recent attendance.Totals
 	for ; len(days) > 0 && recent.SchoolDays() < enough; days = days[:len(days)-1] {
@@ -96,7 +96,7 @@ func (l Limits) reasons(f Figures) (all []Reason, severity int) {
 // attendance.Totals, because a list holds a year of them for each pupil.
 type Week struct{ present, late, sick, excused, onDuty, absent, unknown int32 }
 
-func (w *Week) add(days []attendance.Letters) {
+func (w *Week) add(days []attendance.DayCodes) {
 	var t attendance.Totals
 	t.Add(days...)
 	w.present += int32(t[attendance.Present])

@@ -16,9 +16,9 @@ var codes = map[rune]attendance.Code{
 }
 
 // parse returns the attendance codes in a text with one word for each day.
-func parse(text string) (days []attendance.Letters) {
+func parse(text string) (days []attendance.DayCodes) {
 	for word := range strings.FieldsSeq(text) {
-		var l attendance.Letters
+		var l attendance.DayCodes
 		for i, letter := range word {
 			l[i] = codes[letter]
 		}
@@ -118,6 +118,6 @@ func TestSchoolRuleSparesIllnessAndNeedsEnoughDays(t *testing.T) {
 }
 
 // figuresOf returns the statistics of some days, without totals from a paper register.
-func figuresOf(r Rule, days []attendance.Letters) Figures {
+func figuresOf(r Rule, days []attendance.DayCodes) Figures {
 	return r.figuresOf(recap.TallyOf(first, days, nil), days)
 }

@@ -27,7 +27,7 @@ func (r Reader) Outlook(ctx context.Context, since, today attendance.Day) (*Outl
 	// semester.
 	prepare := func(s *access.Scope) error {
 		l.Survey = o.Survey
-		l.Days, l.Judged = semester, o.Judged.Within(semester)
+		l.Days, l.Evaluated = semester, o.Evaluated.Within(semester)
 		return errors.Join(o.prepare(s), l.prepare(s))
 	}
 	dates := url.Values{"from": {min(since, semester.Since).String()}, "to": {today.String()}}

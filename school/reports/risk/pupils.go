@@ -14,7 +14,7 @@ import (
 )
 
 // List contains the pupils at risk: those who have reached one of the school's limits, such as 3 days absent in a
-// semester. Its statistics cover the evaluated days, Survey.Judged: the selected days up to today.
+// semester. Its statistics cover the evaluated days, Survey.Evaluated: the selected days up to today.
 type List struct {
 	Survey
 	Order Order
@@ -93,7 +93,7 @@ func (l *List) prepare(s *access.Scope) (err error) {
 // add counts a pupil whose last class is among the selected classes. It appends the pupil to l.Pupils if the pupil is
 // at risk or l.All is set.
 func (l *List) add(m *member) error {
-	last, classes := m.lastClasses(l.Judged)
+	last, classes := m.lastClasses(l.Evaluated)
 	classes = slices.DeleteFunc(classes, func(id uint64) bool {
 		_, isSelected := l.classRanks[id]
 		return !isSelected
@@ -102,10 +102,10 @@ func (l *List) add(m *member) error {
 	if m.Role != attendance.Student || len(classes) == 0 || !m.visible.Overlaps(last.Only()) {
 		return nil
 	}
-	days := attendance.DayRange{Since: l.Judged.Since, Until: last + 1}
+	days := attendance.DayRange{Since: l.Evaluated.Since, Until: last + 1}
 	// Skip a pupil who does not belong on a class list of the period.
-	isSchoolDay := func(day attendance.Day) bool { return recap.IsSchoolDay(m.letters(day.Only())[0]) }
-	if !classlist.Belongs(attendance.DaySet{days}, l.Judged, isSchoolDay) {
+	isSchoolDay := func(day attendance.Day) bool { return recap.IsSchoolDay(m.codes(day.Only())[0]) }
+	if !classlist.Belongs(attendance.DaySet{days}, l.Evaluated, isSchoolDay) {
 		return nil
 	}
 
@@ -141,11 +141,11 @@ func (l *List) add(m *member) error {
 func (l *List) pupilOf(m *member, days attendance.DayRange, rank int) *Pupil {
 	p := &Pupil{
 		ID: m.ID, Name: m.Name, NIS: m.NIS, NISN: m.NISN, Class: l.selected[rank], classRank: rank,
-		LastDay: days.Until - 1, Left: !m.Active || days.Until < l.Judged.Until,
+		LastDay: days.Until - 1, Left: !m.Active || days.Until < l.Evaluated.Until,
 		Earlier: m.earlier, omitsEarlier: m.omitsEarlier, coverage: m.coverage,
 		gaps: m.calendar.Gaps(days, 0, m.earlier),
 	}
-	p.Figures = l.rule.figuresOf(m.tally(days), m.letters(days))
+	p.Figures = l.rule.figuresOf(m.tally(days), m.codes(days))
 	p.Reasons, p.severity = l.Limits.reasons(p.Figures)
 	return p
 }

@@ -145,7 +145,7 @@ func TestReportsSummariseFiveWeeks(t *testing.T) {
 		"pupils at risk are listed with their reasons, the worst first": story.testReasons,
 		"the figures equal those of the recap":                          story.testRecap,
 		"the outlook has the figures of the list and of the weeks":      story.testOutlook,
-		"each caller sees their own classes":                            story.testRights,
+		"each caller sees their own classes":                            story.testPermissions,
 		"a summons has the dates that the caller may see":               story.testSummons,
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -246,7 +246,7 @@ func (s story) testOutlook(t *testing.T) {
 	}
 }
 
-func (s story) testRights(t *testing.T) {
+func (s story) testPermissions(t *testing.T) {
 	for name, want := range map[string]string{
 		"BK": "Citra Ani Dewi", "Kepala": "Citra Ani Dewi", "Wali 1": "Ani", "Wali 2": "Citra Dewi", "Piket": "",
 	} {
@@ -307,7 +307,7 @@ func (s story) testSummons(t *testing.T) {
 
 func TestLargeSchoolIsEvaluatedInSeveralTransactions(t *testing.T) {
 	const days = attendance.MaxDates
-	const pupils = 2*(lettersPerRead/days) + 1
+	const pupils = 2*(codesPerRead/days) + 1
 	s := newSchool(t, facts.UsualWeek())
 	var members []uint64
 	for i := range pupils {
@@ -347,9 +347,9 @@ func TestReportsBeginWithTheFirstCountedDay(t *testing.T) {
 	letter, err := schooltest.Read(s.School, s.admin, func(scope *access.Scope) (Summons, error) {
 		return ReadSummons(scope, s.id["Ani"], s.query(""))
 	})
-	if err != nil || letter.Judged.Since != first+2 || len(letter.Causes) == 0 ||
+	if err != nil || letter.Evaluated.Since != first+2 || len(letter.Causes) == 0 ||
 		letter.Causes[0].Dates[0].Day != first+3 {
-		t.Errorf("the summons is about %v with the dates %v: %v", letter.Judged, letter.Causes, err)
+		t.Errorf("the summons is about %v with the dates %v: %v", letter.Evaluated, letter.Causes, err)
 	}
 }
 

@@ -24,10 +24,10 @@ import (
 // Identifiers call attendance codes letters, and computing them judging. A session is a block of school hours with one
 // code, such as a morning.
 
-// lettersPerRead limits the number of people times the number of days in one read transaction. It allows a semester of
+// codesPerRead limits the number of people times the number of days in one read transaction. It allows a semester of
 // about 200 pupils. A class is never split, because a missing check-in counts as an absence only if enough classmates
 // checked in.
-const lettersPerRead = 36_000
+const codesPerRead = 36_000
 
 // parallelReads is the number of batches that a report computes at once. A small server has that many cores.
 const parallelReads = 2
@@ -58,8 +58,8 @@ type Survey struct {
 	Selection
 	Today  attendance.Day
 	Params attendance.Params
-	// Judged contains the days that are evaluated: the selected days up to today.
-	Judged attendance.DayRange
+	// Evaluated contains the days that are evaluated: the selected days up to today.
+	Evaluated attendance.DayRange
 	// Coverage is the part of Judged in which the members' attendance counts.
 	Coverage attendance.Coverage
 	// Classes lists all classes that the caller may select, sorted by grade and name.
@@ -84,10 +84,10 @@ func (v *Survey) Monday(week int) attendance.Day {
 func (v *Survey) weekOf(day attendance.Day) int { return int(day-v.Monday(0)) / 7 }
 
 func (v *Survey) newWeeks() []Week {
-	if v.Judged.IsEmpty() {
+	if v.Evaluated.IsEmpty() {
 		return nil
 	}
-	return make([]Week, v.weekOf(v.Judged.Until-1)+1)
+	return make([]Week, v.weekOf(v.Evaluated.Until-1)+1)
 }
 
 // begin parses the selection from q, and divides the members of the selected classes into batches. It calls q.Done, so
@@ -97,20 +97,20 @@ func (v *Survey) begin(s *access.Scope, q *input.Query) (err error) {
 	v.now, v.Params = s.Now(), s.Params()
 	v.Today, _ = v.Params.Zone.Day(v.now)
 	v.Selection = readSelection(q, v.Today)
-	v.Judged = v.Days.Within(attendance.DayRange{Until: v.Today + 1})
+	v.Evaluated = v.Days.Within(attendance.DayRange{Until: v.Today + 1})
 	if v.Classes, err = visibleClasses(view, v.Selection); err != nil {
 		return err
 	}
 	if err := q.Done(); err != nil {
 		return err
 	}
-	if v.selected, err = v.among(view, v.Classes); err != nil || v.Judged.IsEmpty() {
+	if v.selected, err = v.among(view, v.Classes); err != nil || v.Evaluated.IsEmpty() {
 		return err
 	}
 
 	seen := make(map[uint64]bool)
 	for _, g := range v.selected {
-		ids, err := s.MembersDuring(g.ID, v.Judged)
+		ids, err := s.MembersDuring(g.ID, v.Evaluated)
 		if err != nil {
 			return err
 		}
@@ -126,7 +126,7 @@ func (v *Survey) begin(s *access.Scope, q *input.Query) (err error) {
 // addToBatch adds the members of a class to the last batch, or to a new one if they do not fit.
 func (v *Survey) addToBatch(ids []uint64) {
 	last := len(v.batches) - 1
-	if last < 0 || (len(v.batches[last])+len(ids))*v.Judged.Len() > lettersPerRead {
+	if last < 0 || (len(v.batches[last])+len(ids))*v.Evaluated.Len() > codesPerRead {
 		v.batches = append(v.batches, ids)
 		return
 	}
@@ -142,22 +142,22 @@ type member struct {
 
 	// These fields are valid only until the next member is visited, and only in its transaction.
 	tx       *store.ReadTx
-	calendar *attendance.JudgeInput // the school's calendar and schedules, with the person's memberships
+	calendar *attendance.EvalInput // the school's calendar and schedules, with the person's memberships
 
 	// Only withEarlier sets these fields.
 	earlier      []attendance.EarlierTotals
 	omitsEarlier bool // the period contains days of totals from a paper register that are not in earlier
 }
 
-// letters returns the member's attendance codes on some of the evaluated days.
-func (m *member) letters(days attendance.DayRange) []attendance.Letters {
-	return m.Within(days).Letters
+// codes returns the member's attendance codes on some of the evaluated days.
+func (m *member) codes(days attendance.DayRange) []attendance.DayCodes {
+	return m.Within(days).Codes
 }
 
 // tally returns the member's totals on some of the evaluated days. It names only those days with an unknown code that
 // the caller may see.
 func (m *member) tally(days attendance.DayRange) recap.Tally {
-	t := recap.TallyOf(days.Since, m.recorded.Within(days).Letters, m.earlier)
+	t := recap.TallyOf(days.Since, m.recorded.Within(days).Codes, m.earlier)
 	t.NotTaken = slices.DeleteFunc(t.NotTaken, func(s recap.Session) bool { return !m.visible.Overlaps(s.Day.Only()) })
 	return t
 }
@@ -165,14 +165,14 @@ func (m *member) tally(days attendance.DayRange) recap.Tally {
 // addNotTaken adds the unknown attendance codes of some days, as far as the caller may see them.
 func (m *member) addNotTaken(to *recap.NotTaken, days attendance.DayRange) {
 	for _, p := range m.visible.Within(days) {
-		to.Add(p.Since, m.letters(p)...)
+		to.Add(p.Since, m.codes(p)...)
 	}
 }
 
 // addWeeks adds the attendance codes of some evaluated days to their weeks.
 func (v *Survey) addWeeks(to []Week, m *member, days attendance.DayRange) {
 	for week := v.weekOf(days.Since); v.Monday(week) < days.Until; week++ {
-		to[week].add(m.letters(days.Within(attendance.DayRange{Since: v.Monday(week), Until: v.Monday(week + 1)})))
+		to[week].add(m.codes(days.Within(attendance.DayRange{Since: v.Monday(week), Until: v.Monday(week + 1)})))
 	}
 }
 
@@ -190,7 +190,7 @@ func (v *Survey) run(
 		return err
 	}
 
-	v.Incomplete = missing.On(v.Judged)
+	v.Incomplete = missing.On(v.Evaluated)
 	for done := 0; done < len(v.batches); done += parallelReads {
 		if r.MaxNewCodes > 0 && v.newCodes >= r.MaxNewCodes {
 			return UnfinishedError{Done: done, Of: len(v.batches)}
@@ -198,7 +198,7 @@ func (v *Survey) run(
 		if err := v.readBatches(ctx, r, v.batches[done:min(done+parallelReads, len(v.batches))], visit); err != nil {
 			return err
 		}
-		v.Incomplete |= c.Incomplete().On(v.Judged)
+		v.Incomplete |= c.Incomplete().On(v.Evaluated)
 	}
 	return nil
 }
@@ -217,7 +217,7 @@ func (v *Survey) readBatches(ctx context.Context, r Reader, batches [][]uint64, 
 				}
 			}()
 			fresh[i], errs[i] = r.Caller.Read(ctx, cluster.Read{MinIndex: v.Fresh.Index}, func(s *access.Scope) error {
-				people, err := r.Past.Read(s.ReadTx, ids, v.Judged, v.now)
+				people, err := r.Past.Read(s.ReadTx, ids, v.Evaluated, v.now)
 				if err != nil {
 					return err
 				}
@@ -237,7 +237,7 @@ func (v *Survey) readBatches(ctx context.Context, r Reader, batches [][]uint64, 
 
 // visitAll calls visit for each of some people.
 func (v *Survey) visitAll(view *access.Scope, all []past.Person, visit func(*member) error) error {
-	site, err := view.SiteFacts(v.Judged.Widen(1))
+	site, err := view.SiteFacts(v.Evaluated.Widen(1))
 	if err != nil {
 		return err
 	}
@@ -250,7 +250,7 @@ func (v *Survey) visitAll(view *access.Scope, all []past.Person, visit func(*mem
 		v.newCodes += person.Added
 		site.Groups, site.Classless = person.Groups, person.Classless
 		m := member{Person: person, recorded: person.Days, visible: visible, tx: view.ReadTx, calendar: &site}
-		m.coverage = site.Coverage(v.Judged, 0)
+		m.coverage = site.Coverage(v.Evaluated, 0)
 		v.Coverage = v.Coverage.With(m.coverage)
 		if err := visit(&m); err != nil {
 			return err

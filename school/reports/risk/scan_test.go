@@ -14,7 +14,7 @@ func TestLimitedReportContinuesUntilItIsFinished(t *testing.T) {
 	s := newSchool(t, facts.UsualWeek())
 	for class := range classes { // Each class fills a batch.
 		var pupils []uint64
-		for i := range lettersPerRead/days/2 + 1 {
+		for i := range codesPerRead/days/2 + 1 {
 			pupils = append(pupils, s.AddUser(fmt.Sprint("Siswa ", class, " ", i), attendance.Student))
 		}
 		s.addClass(fmt.Sprint("X-", class+1), pupils...)

@@ -22,8 +22,8 @@ type Summons struct {
 	Class     string // "" for a pupil who was in no class
 	Guardians []string
 
-	Days   attendance.DayRange // the selected days
-	Judged attendance.DayRange // the part of Days up to today in which the pupil's attendance counts
+	Days      attendance.DayRange // the selected days
+	Evaluated attendance.DayRange // the part of Days up to today in which the pupil's attendance counts
 	// Tally names only those days without attendance that the caller may see.
 	recap.Tally
 
@@ -67,20 +67,20 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 	if q.Done() != nil {
 		out.Days = recap.Semester(today)
 	}
-	out.Judged = out.Days.Within(attendance.DayRange{Until: today + 1})
+	out.Evaluated = out.Days.Within(attendance.DayRange{Until: today + 1})
 	if err := view.NeedSome(pupil, attendance.Always()); err != nil {
 		return out, err
 	}
 
 	// Compute the pupil's attendance codes, and check the permission for the last day in a class.
-	people, err := new(past.Index).Read(s.ReadTx, []uint64{pupil}, out.Judged, s.Now())
+	people, err := new(past.Index).Read(s.ReadTx, []uint64{pupil}, out.Evaluated, s.Now())
 	if err != nil {
 		return out, err
 	}
-	v := Survey{Judged: out.Judged}
+	v := Survey{Evaluated: out.Evaluated}
 	var m member
-	keep := func(judged *member) error {
-		m = *judged
+	keep := func(evaluated *member) error {
+		m = *evaluated
 		return nil
 	}
 	if err := v.visitAll(view, people, keep); err != nil {
@@ -89,8 +89,8 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 	if m.Role != attendance.Student || m.Erased {
 		return out, errNoPupil
 	}
-	last, classes := m.lastClasses(out.Judged)
-	last = cmp.Or(last, out.Judged.Until-1)
+	last, classes := m.lastClasses(out.Evaluated)
+	last = cmp.Or(last, out.Evaluated.Until-1)
 	if err := view.NeedSome(pupil, last.Only()); err != nil {
 		return out, err
 	}
@@ -102,12 +102,12 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 		return out, err
 	}
 	if !m.coverage.IsEmpty() {
-		out.Judged.Since = max(out.Judged.Since, m.coverage.Since)
+		out.Evaluated.Since = max(out.Evaluated.Since, m.coverage.Since)
 	}
 	if len(m.earlier) > 0 {
-		out.Judged.Since = min(out.Judged.Since, m.earlier[0].First)
+		out.Evaluated.Since = min(out.Evaluated.Since, m.earlier[0].First)
 	}
-	days := attendance.DayRange{Since: out.Judged.Since, Until: max(out.Judged.Since, last+1)}
+	days := attendance.DayRange{Since: out.Evaluated.Since, Until: max(out.Evaluated.Since, last+1)}
 	out.Tally = m.tally(days)
 	for _, code := range []attendance.Code{attendance.Absent, attendance.Excused, attendance.Late} {
 		if out.Totals[code] > 0 {
@@ -132,9 +132,9 @@ func openEnded(days attendance.DayRange, today attendance.Day) attendance.DayRan
 // cause finds the member's days with an attendance code.
 func (m *member) cause(code attendance.Code, days attendance.DayRange) Cause {
 	c := Cause{Code: code, Copied: recap.TallyOf(days.Since, nil, m.earlier).Totals[code]}
-	for i, letters := range m.letters(days) {
+	for i, codes := range m.codes(days) {
 		var t attendance.Totals
-		t.Add(letters)
+		t.Add(codes)
 		if t[code] == 0 {
 			continue
 		}

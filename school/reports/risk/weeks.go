@@ -36,13 +36,13 @@ func (r Reader) Weeks(ctx context.Context, q *input.Query) (*Weeks, error) {
 }
 
 // WeeksOf returns the weeks of one pupil. days contains the attendance codes of consecutive days from since on.
-func WeeksOf(since attendance.Day, days []attendance.Letters) *Weeks {
+func WeeksOf(since attendance.Day, days []attendance.DayCodes) *Weeks {
 	w := new(Weeks)
 	w.Days = attendance.DayRange{Since: since, Until: since + attendance.Day(len(days))}
-	w.Judged = w.Days
+	w.Evaluated = w.Days
 	w.Total = w.newWeeks()
 	var m member
-	m.Since, m.Letters = since, days
+	m.Since, m.Codes = since, days
 	w.addWeeks(w.Total, &m, w.Days)
 	w.NotTaken.Add(since, days...)
 	return w
@@ -69,7 +69,7 @@ func (w *Weeks) add(m *member) error {
 
 		// Start with all evaluated days in this class. Count the visible days and remove them, so that the hidden days
 		// remain.
-		hidden := stays.Within(w.Judged)
+		hidden := stays.Within(w.Evaluated)
 		for _, visible := range m.visible {
 			for _, days := range hidden.Within(visible) {
 				w.addWeeks(class.Weeks, m, days)
@@ -78,17 +78,17 @@ func (w *Weeks) add(m *member) error {
 			hidden = hidden.Without(visible)
 		}
 		for _, days := range hidden {
-			class.IsPartial = class.IsPartial || slices.ContainsFunc(m.letters(days), isSchoolDay)
+			class.IsPartial = class.IsPartial || slices.ContainsFunc(m.codes(days), isSchoolDay)
 		}
 	}
 
 	for _, days := range counted {
 		w.addWeeks(w.Total, m, days)
-		w.NotTaken.Add(days.Since, m.letters(days)...)
+		w.NotTaken.Add(days.Since, m.codes(days)...)
 	}
 	return nil
 }
 
-func isSchoolDay(l attendance.Letters) bool {
-	return slices.ContainsFunc(l.Codes(), func(c attendance.Code) bool { return c != attendance.NoSchool })
+func isSchoolDay(l attendance.DayCodes) bool {
+	return slices.ContainsFunc(l.Unpadded(), func(c attendance.Code) bool { return c != attendance.NoSchool })
 }

@@ -236,7 +236,7 @@ func (j *Journal) readNames(s *access.Scope) error {
 
 // readLeave sets Entry.IsInLeave. It needs j.Users, so readNames must run first.
 func (j *Journal) readLeave(s *access.Scope) error {
-	teachers := make(map[uint64]attendance.JudgeInput)
+	teachers := make(map[uint64]attendance.EvalInput)
 	for i, e := range j.Entries {
 		f, isRead := teachers[e.TeacherID]
 		if !isRead {

@@ -83,8 +83,8 @@ type Day struct {
 	InDoubt  bool // the day counts as absent, but so few people checked in that the card reader may have failed
 }
 
-// Letters returns the day's attendance codes as the recap shows them.
-func (d Day) Letters() (l attendance.Letters) {
+// Codes returns the day's attendance codes as the recap shows them.
+func (d Day) Codes() (l attendance.DayCodes) {
 	for i, s := range d.Sessions {
 		l[i] = s.Code
 	}
@@ -160,21 +160,21 @@ func (t Totals) minutes() attendance.WorkMinutes {
 }
 
 // dayOf returns a day of a person as of now. f is the person's attendance data, and verdict the day's computed marks.
-func dayOf(f attendance.JudgeInput, verdict attendance.Verdict, date attendance.Day, now attendance.Millis) Day {
+func dayOf(f attendance.EvalInput, result attendance.DayResult, date attendance.Day, now attendance.Millis) Day {
 	today, _ := f.Zone.Day(now)
-	letters := recap.LettersOf(verdict, date > today)
+	codes := recap.CodesOf(result, date > today)
 	d := Day{Date: date, Groups: f.GroupsOn(date)}
 	for i, work := range attendance.Worked(f, date, now) {
 		var s Session
-		if i < len(verdict.Marks) && date <= today {
-			s.Mark = verdict.Marks[i]
+		if i < len(result.Marks) && date <= today {
+			s.Mark = result.Marks[i]
 			s.Saved = f.SeenAtWork(date, uint8(i+1), s.Mark).Saw
 			// A saved roll call or lesson may also serve as the teacher's arrival.
 			if o := f.ArrivalByRoll(date, uint8(i+1), s.Mark); o.IsTick() && o.At == work.In {
 				s.Saved = o.Saw
 			}
 		}
-		s.Code = letters[i]
+		s.Code = codes[i]
 		if s.Code != 0 && s.Code != attendance.NoSchool {
 			s.explain(f.NotesOn(date, uint8(i+1)))
 		}
@@ -187,7 +187,7 @@ func dayOf(f attendance.JudgeInput, verdict attendance.Verdict, date attendance.
 	return d
 }
 
-// explain sets Kind and Leave from the session's approved notes; see attendance.JudgeInput.NotesOn.
+// explain sets Kind and Leave from the session's approved notes; see attendance.EvalInput.NotesOn.
 func (s *Session) explain(notes []attendance.Note) {
 	s.Kind = KindOf(s.Code, 0)
 	if i := slices.IndexFunc(notes, func(n attendance.Note) bool { return n.Code == s.Code }); i >= 0 {

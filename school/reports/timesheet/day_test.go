@@ -20,7 +20,7 @@ func TestLeaveForSomeHours(t *testing.T) {
 		n.Until, _ = attendance.ParseBound(until)
 		return n
 	}
-	letter := func(code attendance.Code) attendance.Correction {
+	correctedTo := func(code attendance.Code) attendance.Correction {
 		return attendance.Correction{Day: date, Session: 1, Code: code}
 	}
 	type entered = []attendance.Content
@@ -34,8 +34,8 @@ func TestLeaveForSomeHours(t *testing.T) {
 			two, "", entered{leave("07:00", "12:00", attendance.AnnualLeave), leave("13:00", "16:00", 0)},
 			"annual_leave 0, excused 0",
 		},
-		{one, "09:00", entered{leave("07:00", "09:00", 0), letter(attendance.Present)}, "present 0?"},
-		{one, "07:00", entered{letter(attendance.Sick)}, "sick 0?"},
+		{one, "09:00", entered{leave("07:00", "09:00", 0), correctedTo(attendance.Present)}, "present 0?"},
+		{one, "07:00", entered{correctedTo(attendance.Sick)}, "sick 0?"},
 		{one, "07:00", entered{leave("09:00", "10:00", attendance.Permit)}, "present 0?"},
 		{one, "06:55", entered{leave("", "15:00", 0)}, "present 0"},
 		{one, "13:00", entered{leave("12:00", "", 0)}, "late 0"},
@@ -43,7 +43,7 @@ func TestLeaveForSomeHours(t *testing.T) {
 		{one, "06:30", entered{leave("06:50", "", attendance.SentHome)}, "excused 20"},
 		{two, "07:00", entered{leave("10:00", "", attendance.SentHome)}, "excused 180, excused 0"},
 	} {
-		f := attendance.JudgeInput{Zone: zone, Groups: map[uint64]attendance.DaySet{1: {attendance.Always()}}}
+		f := attendance.EvalInput{Zone: zone, Groups: map[uint64]attendance.DaySet{1: {attendance.Always()}}}
 		f.Entered = []attendance.Fact{{Content: attendance.SpecialDay{Dates: dates, Sessions: c.sessions}}}
 		for i, content := range c.entered {
 			f.Entered = append(f.Entered, attendance.Fact{Seq: uint64(10 + i), Content: content})
@@ -52,7 +52,7 @@ func TestLeaveForSomeHours(t *testing.T) {
 			f.Records = []attendance.Sighting{{Seq: 1, Kind: attendance.In, At: zone.At(date, at)}}
 		}
 		var got []string
-		for _, s := range judgedDay(f, date, zone.Start(date+2)).Sessions {
+		for _, s := range evaluatedDay(f, date, zone.Start(date+2)).Sessions {
 			got = append(got, fmt.Sprintf("%s %d%s", s.Kind, int(s.Worked), map[bool]string{true: "?"}[s.NoCheckOut]))
 		}
 		if strings.Join(got, ", ") != c.want {
@@ -67,16 +67,16 @@ func TestLoneCheckInIsShownOnADayWithoutAttendanceCodes(t *testing.T) {
 	at := zone.At(date, 9*60)
 	sick := attendance.Note{Code: attendance.Sick, State: attendance.Approved}
 	sick.First, sick.Last = date-2, date+2
-	f := attendance.JudgeInput{Zone: zone, Groups: map[uint64]attendance.DaySet{1: {attendance.Always()}}}
+	f := attendance.EvalInput{Zone: zone, Groups: map[uint64]attendance.DaySet{1: {attendance.Always()}}}
 	f.Entered = []attendance.Fact{{Seq: 1, Content: sick}}
 
 	f.Records = []attendance.Sighting{{Seq: 2, Kind: attendance.In, At: at}}
-	if s := judgedDay(f, date, zone.Start(date+2)).Sessions[0]; s.ArrivedAt != at || !s.NoCheckOut {
+	if s := evaluatedDay(f, date, zone.Start(date+2)).Sessions[0]; s.ArrivedAt != at || !s.NoCheckOut {
 		t.Errorf("an arrival on a day off within leave: %+v", s)
 	}
 
 	f.CountsFrom, f.Records[0].Kind = date+1, attendance.Out
-	if s := judgedDay(f, date, zone.Start(date+2)).Sessions[0]; !slices.Equal(s.Uncounted, f.Records) {
+	if s := evaluatedDay(f, date, zone.Start(date+2)).Sessions[0]; !slices.Equal(s.Uncounted, f.Records) {
 		t.Errorf("a departure before attendance counts: %+v", s)
 	}
 }
@@ -97,7 +97,7 @@ func TestRollCallsOnADayWithTwoSessions(t *testing.T) {
 		"two stays":    {minutes{8 * 60, 14 * 60}, minutes{12 * 60, 16 * 60}, 6 * 60},
 		"no check-out": {minutes{8 * 60, 15*60 + 50}, nil, 0},
 	} {
-		f := attendance.JudgeInput{Zone: zone, Groups: map[uint64]attendance.DaySet{1: {attendance.Always()}}}
+		f := attendance.EvalInput{Zone: zone, Groups: map[uint64]attendance.DaySet{1: {attendance.Always()}}}
 		f.Entered = []attendance.Fact{{Content: hours}}
 		for i, at := range c.rolls {
 			o := attendance.Observation{Day: date, Session: uint8(i + 1), Saw: attendance.Present, SavedFor: 2}
@@ -109,14 +109,14 @@ func TestRollCallsOnADayWithTwoSessions(t *testing.T) {
 			f.Records = append(f.Records, out)
 		}
 
-		got := judgedDay(f, date, zone.Start(date+2)).Totals()
+		got := evaluatedDay(f, date, zone.Start(date+2)).Totals()
 		if got.Worked != c.want || got.Late != 0 || got.Doubtful != 0 {
 			t.Errorf("%s: %+v, want %d minutes worked, none late, and no doubt", name, got, c.want)
 		}
 	}
 }
 
-// judgedDay returns the day of a person without a class or a closed month.
-func judgedDay(f attendance.JudgeInput, date attendance.Day, now attendance.Millis) Day {
-	return dayOf(f, attendance.Judge(f, date, now), date, now)
+// evaluatedDay returns the day of a person without a class or a closed month.
+func evaluatedDay(f attendance.EvalInput, date attendance.Day, now attendance.Millis) Day {
+	return dayOf(f, attendance.Evaluate(f, date, now), date, now)
 }

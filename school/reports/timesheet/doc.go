@@ -8,7 +8,7 @@
 //   - Attendance codes match package recap, because both use [store.Turnouts]. Future days have no code.
 //   - Only the time between an arrival and a departure counts; see [attendance.Worked]. A teacher's own roll call or
 //     lesson can serve as the arrival, but adds no late minutes.
-//   - A closed month keeps the working-time rules under which it was closed; see [attendance.JudgeInput.Edition].
+//   - A closed month keeps the working-time rules under which it was closed; see [attendance.EvalInput.Edition].
 //   - Unless a correction discards it, every check-in appears on a sheet or falls between an arrival and a departure.
 //   - A sheet shows a revision only if it matches the revision's attendance codes and any stored minutes. It then
 //     prints the names, the signers and the letterhead that the revision has kept.

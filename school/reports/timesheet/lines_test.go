@@ -18,8 +18,8 @@ var (
 )
 
 // withHours returns a member of a group, with the sessions of the days from someDay − 1 on.
-func withHours(days ...[]attendance.Hours) attendance.JudgeInput {
-	f := attendance.JudgeInput{Zone: attendance.DefaultParams().Zone}
+func withHours(days ...[]attendance.Hours) attendance.EvalInput {
+	f := attendance.EvalInput{Zone: attendance.DefaultParams().Zone}
 	f.Groups = map[uint64]attendance.DaySet{1: {attendance.Always()}}
 	for i, sessions := range days {
 		day := someDay + attendance.Day(i-1)
@@ -59,7 +59,7 @@ func TestEveryCheckInIsOnTheSheetOrWithinAStay(t *testing.T) {
 
 		var sessions []Session
 		for day := someDay - 1; day <= someDay+3; day++ {
-			sessions = append(sessions, judgedDay(f, day, now).Sessions...)
+			sessions = append(sessions, evaluatedDay(f, day, now).Sessions...)
 		}
 		for _, x := range f.Records {
 			if !slices.ContainsFunc(sessions, func(s Session) bool { return shows(s, x.At) }) {
@@ -79,7 +79,7 @@ func TestLeavingSoonerNeverGivesABetterSheet(t *testing.T) {
 		for m := usual.Start; m < usual.End+120; m += 5 {
 			at := f.Zone.At(someDay, m)
 			f.Records = []attendance.Sighting{came, {Seq: 2, Kind: f.Direction(at), At: at}}
-			later := judgedDay(f, someDay, f.Zone.Start(someDay+3)).Totals()
+			later := evaluatedDay(f, someDay, f.Zone.Start(someDay+3)).Totals()
 
 			wasLessEarly := sooner.NoCheckOuts == 0 && sooner.Worked > 0 && sooner.Early < later.Early
 			isLost := m >= usual.Start+attendance.MinStay && later.Worked != m-usual.Start+5

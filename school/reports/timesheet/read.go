@@ -125,7 +125,7 @@ func ReadPart(
 			report.Coverage = report.Coverage.With(sheet.Coverage)
 			report.IsPartial = report.IsPartial || sheet.IsPartial
 		}
-		if len(report.Sheets)*sel.Days.Len() > recap.MaxLetters { // Former staff get no sheet, and do not count.
+		if len(report.Sheets)*sel.Days.Len() > recap.MaxCodes { // Former staff get no sheet, and do not count.
 			return Report{}, errTooLarge
 		}
 	}
@@ -210,14 +210,14 @@ func HasUnknown(s *access.Scope, departments []attendance.Group, days attendance
 	if err != nil {
 		return false, err
 	}
-	judged, err := s.Turnouts(days, s.Now()).Letters(staff)
+	evaluated, err := s.Turnouts(days, s.Now()).Codes(staff)
 	if err != nil {
 		return false, err
 	}
 
 	var unknown recap.NotTaken
-	for i := range judged {
-		unknown.Add(days.Since, judged[i].Letters...)
+	for i := range evaluated {
+		unknown.Add(days.Since, evaluated[i].Codes...)
 	}
 	return len(unknown) > 0, nil
 }
@@ -279,21 +279,21 @@ func (r reader) sheet(user uint64) (s Sheet, err error) {
 
 // day returns one date of a person's sheet.
 func (r reader) day(
-	u attendance.User, f attendance.JudgeInput, date attendance.Day, now attendance.Millis,
+	u attendance.User, f attendance.EvalInput, date attendance.Day, now attendance.Millis,
 ) (Day, error) {
-	verdict, err := r.turnouts.Judge(u, f, date)
+	result, err := r.turnouts.Evaluate(u, f, date)
 	if err != nil {
 		return Day{}, err
 	}
 
-	day := dayOf(f, verdict, date, now)
+	day := dayOf(f, result, date, now)
 	day.InDoubt, err = r.isInDoubt(&f, day)
 	return day, err
 }
 
 // isInDoubt reports whether a day counts as absent only because a check-in is missing, although so few people checked
 // in that the card reader at the gate may have failed. An older release may have stored such an absence in a revision.
-func (r reader) isInDoubt(f *attendance.JudgeInput, d Day) (bool, error) {
+func (r reader) isInDoubt(f *attendance.EvalInput, d Day) (bool, error) {
 	i := slices.IndexFunc(d.Sessions, func(s Session) bool { return s.Kind == Absent })
 	if i < 0 || !settings.Gate.IsOn(r.ReadTx) {
 		return false, nil
@@ -313,7 +313,7 @@ func (r reader) isInDoubt(f *attendance.JudgeInput, d Day) (bool, error) {
 
 // describeGroups sets the group names and the status of a sheet, and the names that its revision has kept. A person may
 // be in several groups, and each group closes its month separately.
-func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
+func (r reader) describeGroups(s *Sheet, f attendance.EvalInput) error {
 	var all []Status
 	var revisions []recap.Signed
 	for _, id := range slices.Sorted(maps.Keys(f.Groups)) {
@@ -359,15 +359,15 @@ func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
 }
 
 // statusAmong compares the results of a sheet with the last revision of a group's month.
-func statusAmong(signed recap.Signed, s *Sheet, f attendance.JudgeInput) Status {
+func statusAmong(signed recap.Signed, s *Sheet, f attendance.EvalInput) Status {
 	if signed.First.Revision != 1 { // The month is open, or its expired revisions are being deleted.
 		return Status{}
 	}
 	last := signed.Last
-	line := attendance.Line{UserID: s.ID, Days: make([]attendance.Letters, len(s.Days))}
+	line := attendance.Line{UserID: s.ID, Days: make([]attendance.DayCodes, len(s.Days))}
 	for i, d := range s.Days {
 		if f.InAny(d.Date, last.GroupID) {
-			line.Days[i] = d.Letters()
+			line.Days[i] = d.Codes()
 			line.Minutes.Add(d.Totals().minutes())
 		}
 	}

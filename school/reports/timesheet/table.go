@@ -142,8 +142,8 @@ func (l layout) times() []sheet.Column {
 		sessions = max(sessions, len(r.day.Sessions))
 	}
 
-	letters := func(r row) sheet.Cell { return recap.DayCell(l.Language, r.day.Letters()) }
-	all := []sheet.Column{l.column("letters", l.label("letter"), letters)}
+	codes := func(r row) sheet.Cell { return recap.DayCell(l.Language, r.day.Codes()) }
+	all := []sheet.Column{l.column("letters", l.label("letter"), codes)}
 	for i := range sessions {
 		add := func(name string, at func(Session) attendance.Millis) {
 			title := l.label(name)
@@ -310,7 +310,7 @@ func Reservations(l sheet.Language, sheets ...Sheet) (notes []string) {
 	var unknown recap.NotTaken
 	for _, s := range sheets {
 		for _, d := range s.Days {
-			unknown.Add(d.Date, d.Letters())
+			unknown.Add(d.Date, d.Codes())
 		}
 	}
 	if len(unknown) > 0 {

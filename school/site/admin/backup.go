@@ -26,8 +26,8 @@ type Archive interface {
 // CheckBackup returns an error unless the caller may take a backup. plain means an unencrypted backup. It contains the
 // secret that signs login sessions, so it needs a signed-in user; an API token is not enough.
 func CheckBackup(c *access.Caller, plain bool) error {
-	if plain && !c.HasSession() {
-		return access.ErrNeedsSession
+	if plain && !c.HasSignIn() {
+		return access.ErrNeedsSignIn
 	}
 	return nil
 }

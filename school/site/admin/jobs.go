@@ -40,7 +40,7 @@ func StartJob(ctx context.Context, all Jobs, c *access.Caller, kind string, spec
 	// An API client may start a job and sign out. So the job depends on no single login session. It still depends on
 	// the user's role, and on the counters (epochs) that are raised to end all sessions at once.
 	sender := c.Sender()
-	sender.Session = 0
+	sender.SignIn = 0
 	job, err := all.Start(ctx, jobs.Task{
 		Kind: kind, Owner: c.User.ID, APIToken: c.APIToken, Sender: sender, Spec: raw, File: file,
 	})

@@ -52,7 +52,7 @@ func ChangeSettings(ctx context.Context, c *access.Caller, key string, before, a
 // PreviewParams returns how the parameters p would change the attendance of past days. Only CountsFrom and the time
 // zone affect attendance codes.
 func PreviewParams(ctx context.Context, c *access.Caller, p attendance.Params) (impact classlist.Impact, err error) {
-	edit := classlist.Edit{Apply: func(_ uint64, f attendance.JudgeInput) attendance.JudgeInput {
+	edit := classlist.Edit{Apply: func(_ uint64, f attendance.EvalInput) attendance.EvalInput {
 		f.CountsFrom, f.Zone = p.CountsFrom, p.Zone
 		return f
 	}}

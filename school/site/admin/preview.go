@@ -49,7 +49,7 @@ func IsPreviewQuick(tx *store.ReadTx) bool {
 // Count returns the changes up to today for each proposed correction, by its ID, as if only that correction were
 // accepted. It fails if the copy would leave less than minFree bytes on the disk.
 func (p *Previewer) Count(
-	ctx context.Context, s *access.Scope, offers []ShiftOffer, minFree uint64,
+	ctx context.Context, s *access.Scope, offers []TimeCorrectionOffer, minFree uint64,
 ) (map[string][]CodeChange, error) {
 	ctx, cancel := context.WithTimeout(ctx, previewTimeout) // This includes the wait for another preview.
 	defer cancel()
@@ -78,12 +78,14 @@ func (p *Previewer) Count(
 }
 
 // countChanges returns the changes of one proposed correction, the most frequent first. It leaves scratch unchanged.
-func countChanges(ctx context.Context, s *access.Scope, scratch *store.State, o ShiftOffer) ([]CodeChange, error) {
+func countChanges(
+	ctx context.Context, s *access.Scope, scratch *store.State, o TimeCorrectionOffer,
+) ([]CodeChange, error) {
 	if o.CheckIns > maxPreviewCheckIns {
 		return nil, fmt.Errorf("correction has more than %d check-ins", maxPreviewCheckIns)
 	}
 	// Apply the correction in a transaction on the copy, which is rolled back.
-	affected, err := incomplete.DaysOf(s.ReadTx, o.Shift)
+	affected, err := incomplete.DaysOf(s.ReadTx, o.TimeCorrection)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +94,7 @@ func countChanges(ctx context.Context, s *access.Scope, scratch *store.State, o 
 		return nil, err
 	}
 	defer tx.Rollback()
-	if err := fsm.TryShift(ctx, tx, o.Shift, s.Now()); err != nil {
+	if err := fsm.TryTimeCorrection(ctx, tx, o.TimeCorrection, s.Now()); err != nil {
 		return nil, err
 	}
 
@@ -125,17 +127,17 @@ func (d *codeDiff) addDay(ctx context.Context, day attendance.Day) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	before, err := d.before.Turnouts(day.Only(), d.now).Letters(d.users)
+	before, err := d.before.Turnouts(day.Only(), d.now).Codes(d.users)
 	if err != nil {
 		return err
 	}
-	after, err := d.after.Turnouts(day.Only(), d.now).Letters(d.users)
+	after, err := d.after.Turnouts(day.Only(), d.now).Codes(d.users)
 	if err != nil {
 		return err
 	}
 	for i := range d.users {
-		for session, from := range before[i].Letters[0] {
-			d.add(from, after[i].Letters[0][session])
+		for session, from := range before[i].Codes[0] {
+			d.add(from, after[i].Codes[0][session])
 		}
 	}
 	return nil

@@ -27,14 +27,16 @@ func TestPreviewCountsChangedCodesAndStoresNothing(t *testing.T) {
 	s.AddSchedule(0, attendance.Week{{hours}, {hours}})
 
 	s.At(monday, "07:00")
-	shift := attendance.Shift{First: s.Meta().Seq + 1, Span: attendance.Span{From: s.Now(), Until: s.Now() + 1}}
+	correction := attendance.TimeCorrection{
+		First: s.Meta().Seq + 1, Span: attendance.Span{From: s.Now(), Until: s.Now() + 1},
+	}
 	s.CheckIn(attendance.In, pupils[:3]...)
 	dates := attendance.Dates{First: monday, Last: monday}
 	sick := attendance.Note{UserID: pupils[3], Dates: dates, Code: attendance.Sick, State: attendance.Approved}
-	shift.Last = s.Put(sick).Seq
+	correction.Last = s.Put(sick).Seq
 	s.At(monday+1, "10:00")
 
-	var offers []admin.ShiftOffer
+	var offers []admin.TimeCorrectionOffer
 	want := make(map[string]string)
 	for minutes, changes := range map[attendance.Millis]string{
 		-15: "[]",
@@ -43,9 +45,9 @@ func TestPreviewCountsChangedCodesAndStoresNothing(t *testing.T) {
 		24 * 60: "[{present unknown 3} {unknown present 3} {sick unknown 1} {absent unknown 1} " +
 			"{unknown sick 1} {unknown absent 1}]",
 	} {
-		shift.From-- // Each proposed correction needs its own ID.
-		shift.By = minutes * attendance.MinuteMillis
-		offer := admin.ShiftOffer{Shift: shift}
+		correction.From-- // Each proposed correction needs its own ID.
+		correction.By = minutes * attendance.MinuteMillis
+		offer := admin.TimeCorrectionOffer{TimeCorrection: correction}
 		offers = append(offers, offer)
 		want[offer.ID()] = changes
 	}

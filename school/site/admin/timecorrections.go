@@ -15,15 +15,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file lets an administrator answer proposed time corrections; see attendance.Shift. For example, a server's clock
-// was seven hours ahead, and the first check-in is dated 13:42. The administrator states when that check-in really
-// happened, say at 06:42. All affected data then moves by the same amount.
+// This file lets an administrator answer proposed time corrections; see attendance.TimeCorrection. For example, a
+// server's clock was seven hours ahead, and the first check-in is dated 13:42. The administrator states when that
+// check-in really happened, say at 06:42. All affected data then moves by the same amount.
 //
 // Identifiers call a time correction a shift, and a proposed one an offer. Its field By is the amount to move by.
 
-// ShiftOffer is a proposed time correction that awaits a person's decision, with the data that it would move.
-type ShiftOffer struct {
-	attendance.Shift
+// TimeCorrectionOffer is a proposed time correction that awaits a person's decision, with the data that it would move.
+type TimeCorrectionOffer struct {
+	attendance.TimeCorrection
 	CheckIns         int
 	Rolls, Lessons   []string          // the group of each roll call; the group and subject of each lesson
 	Changes          int               // number of other entries, such as class lists and sick notes
@@ -37,19 +37,19 @@ type ShiftOffer struct {
 }
 
 // ID identifies the proposed correction. It stays the same when further check-ins are added.
-func (o ShiftOffer) ID() string { return fmt.Sprint(o.First, "-", int64(o.From)) }
+func (o TimeCorrectionOffer) ID() string { return fmt.Sprint(o.First, "-", int64(o.From)) }
 
-// ShiftOffers returns the proposed time corrections, and reports whether another time correction is running. Proposals
-// without a suggested amount come last, newest first, because declining one drops the older ones.
-func ShiftOffers(tx *store.ReadTx) (offers []ShiftOffer, running bool, err error) {
-	all, err := tx.Shifts()
+// TimeCorrectionOffers returns the proposed time corrections, and reports whether another time correction is running.
+// Proposals without a suggested amount come last, newest first, because declining one drops the older ones.
+func TimeCorrectionOffers(tx *store.ReadTx) (offers []TimeCorrectionOffer, running bool, err error) {
+	all, err := tx.TimeCorrections()
 	if err != nil {
 		return nil, false, err
 	}
 
-	var unknown []ShiftOffer
+	var unknown []TimeCorrectionOffer
 	for _, s := range all {
-		if s.State == attendance.ShiftRunning {
+		if s.State == attendance.TimeCorrectionRunning {
 			running = true
 			continue
 		}
@@ -69,8 +69,8 @@ func ShiftOffers(tx *store.ReadTx) (offers []ShiftOffer, running bool, err error
 }
 
 // readOffer returns a proposed correction with a summary of the data that it would move.
-func readOffer(tx *store.ReadTx, s attendance.Shift) (ShiftOffer, error) {
-	o := ShiftOffer{Shift: s, Earliest: s.Until}
+func readOffer(tx *store.ReadTx, s attendance.TimeCorrection) (TimeCorrectionOffer, error) {
+	o := TimeCorrectionOffer{TimeCorrection: s, Earliest: s.Until}
 	for e, err := range tx.Shifted(s) {
 		if err != nil {
 			return o, err
@@ -97,7 +97,7 @@ func readOffer(tx *store.ReadTx, s attendance.Shift) (ShiftOffer, error) {
 }
 
 // add counts an event that the proposed correction covers.
-func (o *ShiftOffer) add(tx *store.ReadTx, e attendance.Event) error {
+func (o *TimeCorrectionOffer) add(tx *store.ReadTx, e attendance.Event) error {
 	tap, isTap := e.Detail.(attendance.Tap)
 	at := cmp.Or(tap.At, e.At)
 	// A check-in that was found too old may have a correct time of its own. Then only Claim, the time at which the
@@ -150,23 +150,25 @@ func ignoreMissing(err error) error {
 var ErrAnswered = problem.New(problem.CodeResolved, "Another request has decided this time correction.")
 
 // FindOffer returns the proposed correction with an ID, or ErrAnswered.
-func FindOffer(tx *store.ReadTx, id string) (ShiftOffer, error) {
-	offers, _, err := ShiftOffers(tx)
+func FindOffer(tx *store.ReadTx, id string) (TimeCorrectionOffer, error) {
+	offers, _, err := TimeCorrectionOffers(tx)
 	if err != nil {
-		return ShiftOffer{}, err
+		return TimeCorrectionOffer{}, err
 	}
-	i := slices.IndexFunc(offers, func(o ShiftOffer) bool { return o.ID() == id })
+	i := slices.IndexFunc(offers, func(o TimeCorrectionOffer) bool { return o.ID() == id })
 	if i < 0 {
-		return ShiftOffer{}, ErrAnswered
+		return TimeCorrectionOffer{}, ErrAnswered
 	}
 	return offers[i], nil
 }
 
-// AnswerShift answers the proposed time correction with an id. first is the minute in which its earliest event really
-// happened. It declines the proposal if first is 0, or if the event is already dated in that minute. Otherwise it
-// accepts the proposal, and reports true.
-func AnswerShift(ctx context.Context, c *access.Caller, key, id string, first attendance.Millis) (moves bool, _ error) {
-	var s attendance.Shift
+// AnswerTimeCorrection answers the proposed time correction with an id. first is the minute in which its earliest event
+// really happened. It declines the proposal if first is 0, or if the event is already dated in that minute. Otherwise
+// it accepts the proposal, and reports true.
+func AnswerTimeCorrection(
+	ctx context.Context, c *access.Caller, key, id string, first attendance.Millis,
+) (moves bool, _ error) {
+	var s attendance.TimeCorrection
 	_, err := c.Read(ctx, access.Strong, func(tx *access.Scope) error {
 		offer, err := FindOffer(tx.ReadTx, id)
 		if err != nil {
@@ -179,29 +181,30 @@ func AnswerShift(ctx context.Context, c *access.Caller, key, id string, first at
 		return false, err
 	}
 
-	if _, err := c.Change(ctx, key, attendance.PutShift{Shift: s}); err != nil {
+	if _, err := c.Change(ctx, key, attendance.PutTimeCorrection{TimeCorrection: s}); err != nil {
 		return false, err
 	}
-	return s.State == attendance.ShiftRunning, nil
+	return s.State == attendance.TimeCorrectionRunning, nil
 }
 
 const minute = attendance.MinuteMillis
 
 // Suggested returns the minute into which the proposed correction would move its earliest time.
-func (o ShiftOffer) Suggested() attendance.Millis {
+func (o TimeCorrectionOffer) Suggested() attendance.Millis {
 	at := o.Earliest + o.By
 	return at - at%minute
 }
 
-// Answer returns the time correction that results from a decision. first has the same meaning as in [AnswerShift].
-func (o ShiftOffer) Answer(first, now attendance.Millis) (attendance.Shift, error) {
-	s := o.Shift
+// Answer returns the time correction that results from a decision. first has the same meaning as in
+// [AnswerTimeCorrection].
+func (o TimeCorrectionOffer) Answer(first, now attendance.Millis) (attendance.TimeCorrection, error) {
+	s := o.TimeCorrection
 	if first == 0 || first == o.Earliest-o.Earliest%minute {
-		s.State = attendance.ShiftDeclined
+		s.State = attendance.TimeCorrectionDeclined
 		return s, nil
 	}
 	s.By += first - o.Suggested()
-	s.State = attendance.ShiftRunning
+	s.State = attendance.TimeCorrectionRunning
 	// Refuse an implausibly early date, and a correction that would move data into the future.
 	if first < earliest || o.Latest+s.By > now+minute {
 		return s, problem.InvalidField("really", invalid.Malformed)
@@ -209,7 +212,8 @@ func (o ShiftOffer) Answer(first, now attendance.Millis) (attendance.Shift, erro
 	return s, nil
 }
 
-// searchedEvents is the number of recent events that SuggestShift searches: two months of a school of 1,500 pupils.
+// searchedEvents is the number of recent events that SuggestTimeCorrection searches: two months of a school of 1,500
+// pupils.
 const searchedEvents = 200_000
 
 // searchStart returns the seq at which a search of the last n events begins. While the event at that seq lies within
@@ -229,10 +233,10 @@ func searchStart(tx *store.ReadTx, span attendance.Span, n uint64) (uint64, erro
 	return meta.FirstSeq, nil
 }
 
-// SuggestShift proposes a time correction for the data dated within span. [AnswerShift] then accepts or declines it. It
-// searches the events in sequence order, so the span may be in any year.
-func SuggestShift(ctx context.Context, c *access.Caller, key string, span attendance.Span) error {
-	s := attendance.Shift{Span: span, State: attendance.ShiftOffered}
+// SuggestTimeCorrection proposes a time correction for the data dated within span. [AnswerTimeCorrection] then accepts
+// or declines it. It searches the events in sequence order, so the span may be in any year.
+func SuggestTimeCorrection(ctx context.Context, c *access.Caller, key string, span attendance.Span) error {
+	s := attendance.TimeCorrection{Span: span, State: attendance.TimeCorrectionOffered}
 	_, err := c.Read(ctx, cluster.Read{}, func(tx *access.Scope) error {
 		start, err := searchStart(tx.ReadTx, span, searchedEvents)
 		if err != nil {
@@ -252,6 +256,6 @@ func SuggestShift(ctx context.Context, c *access.Caller, key string, span attend
 	if err != nil {
 		return err
 	}
-	_, err = c.Change(ctx, key, attendance.PutShift{Shift: s})
+	_, err = c.Change(ctx, key, attendance.PutTimeCorrection{TimeCorrection: s})
 	return err
 }

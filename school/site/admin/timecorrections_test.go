@@ -17,14 +17,14 @@ func TestProposedCorrectionAsksAboutATimeThatTheServerHasGiven(t *testing.T) {
 	head := s.AddUser("Sari", attendance.Admin)
 	ani, budi := s.AddUser("Ani", attendance.Student), s.AddUser("Budi", attendance.Student)
 	gate := s.Do(attendance.PutToken{Name: "Gate", Hash: make([]byte, 32)}).ID
-	offer := attendance.Shift{First: s.Meta().Seq + 1, State: attendance.ShiftOffered}
+	offer := attendance.TimeCorrection{First: s.Meta().Seq + 1, State: attendance.TimeCorrectionOffered}
 	offer.From = s.Now()
 	wantEarliest := func(want attendance.Millis) {
 		t.Helper()
 		offer.Last, offer.Until = s.Meta().Seq, s.Now()+1
-		s.Do(attendance.PutShift{Shift: offer})
-		offers, err := schooltest.Read(s, head, func(tx *access.Scope) ([]admin.ShiftOffer, error) {
-			offers, _, err := admin.ShiftOffers(tx.ReadTx)
+		s.Do(attendance.PutTimeCorrection{TimeCorrection: offer})
+		offers, err := schooltest.Read(s, head, func(tx *access.Scope) ([]admin.TimeCorrectionOffer, error) {
+			offers, _, err := admin.TimeCorrectionOffers(tx.ReadTx)
 			return offers, err
 		})
 		s.Must(err)

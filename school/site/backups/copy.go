@@ -15,13 +15,13 @@ import (
 const ConfirmedItem = "restore.confirmed"
 
 var (
-	copied    = items.Plain[copyMark]("restore.copy")
+	copied    = items.Plain[copyLabel]("restore.copy")
 	confirmed = items.Plain[bool](ConfirmedItem)
 )
 
-// copyMark marks a cluster as a restored copy. It applies only to the cluster with its id, because releases up to
+// copyLabel marks a cluster as a restored copy. It applies only to the cluster with its id, because releases up to
 // 0.8.0 restored a marked backup through the API as the real school.
-type copyMark struct {
+type copyLabel struct {
 	Cluster string            `json:"cluster"`
 	Until   attendance.Millis `json:"until"`
 }
@@ -42,7 +42,7 @@ type Restore struct {
 // runs yet that could decide a command.
 func MarkCopy(tx *store.Tx) error {
 	m := tx.Meta()
-	put, err := copied.Put(copyMark{Cluster: m.Cluster.String(), Until: m.Clock})
+	put, err := copied.Put(copyLabel{Cluster: m.Cluster.String(), Until: m.Clock})
 	if err != nil {
 		return err
 	}
@@ -54,12 +54,12 @@ func MarkCopy(tx *store.Tx) error {
 
 // ReadRestore returns the Restore of the cluster.
 func ReadRestore(tx *store.ReadTx) (Restore, error) {
-	mark, _, err := copied.Get(tx)
-	if err != nil || mark.Cluster != tx.Meta().Cluster.String() {
+	label, _, err := copied.Get(tx)
+	if err != nil || label.Cluster != tx.Meta().Cluster.String() {
 		return Restore{}, err
 	}
 	seq := tx.ItemVersion(ConfirmedItem)
-	return Restore{IsCopy: seq == 0, Until: mark.Until, Confirmed: seq}, nil
+	return Restore{IsCopy: seq == 0, Until: label.Until, Confirmed: seq}, nil
 }
 
 // IsCopy reports whether the cluster is an unconfirmed copy, which must not act on external systems.

@@ -113,7 +113,7 @@ var posts = []attendance.DutyKind{
 // roster contains a school's recent duties and its calendar.
 type roster struct {
 	duties []Duty
-	site   *attendance.JudgeInput // the school's hours and holidays
+	site   *attendance.EvalInput // the school's hours and holidays
 	today  attendance.Day
 }
 

@@ -58,7 +58,7 @@ func (c *Checker) readHeard(ctx context.Context) activity.Heard {
 }
 
 // addGates adds the warnings about gate devices. A machine that has moved is not also reported as silent.
-func (v *Verdict) addGates(tx *store.ReadTx, contacts gateContacts, now attendance.Millis) error {
+func (v *Status) addGates(tx *store.ReadTx, contacts gateContacts, now attendance.Millis) error {
 	all, err := machines.All(tx)
 	if err != nil {
 		return err
@@ -79,7 +79,7 @@ func (v *Verdict) addGates(tx *store.ReadTx, contacts gateContacts, now attendan
 }
 
 // addSilentGates adds a warning that names the silent gate devices.
-func (v *Verdict) addSilentGates(tx *store.ReadTx, heard activity.Heard, now attendance.Millis) error {
+func (v *Status) addSilentGates(tx *store.ReadTx, heard activity.Heard, now attendance.Millis) error {
 	// Collect the names of the silent devices that the school still uses.
 	var silent []string
 	for id, at := range heard {
@@ -120,7 +120,7 @@ func (v *Verdict) addSilentGates(tx *store.ReadTx, heard activity.Heard, now att
 
 // addProof warns if a public server refuses every check-in on a person's own phone. Such a check-in needs a location in
 // the school's area, or the code of a gate screen.
-func (v *Verdict) addProof(tx *store.ReadTx) error {
+func (v *Status) addProof(tx *store.ReadTx) error {
 	way, err := home.Stored(tx)
 	if err != nil {
 		return err

@@ -43,11 +43,11 @@ type Finding struct {
 	Values []any // names, counts and times for its text
 }
 
-// Verdict is the health status: a list of findings, the worst first. It is empty if all is well.
-type Verdict []Finding
+// Status is the health status: a list of findings, the worst first. It is empty if all is well.
+type Status []Finding
 
 // Level returns the level of the worst finding.
-func (v Verdict) Level() Level {
+func (v Status) Level() Level {
 	if len(v) == 0 {
 		return Good
 	}
@@ -55,23 +55,23 @@ func (v Verdict) Level() Level {
 }
 
 // Has reports whether the status contains the finding with a key.
-func (v Verdict) Has(key string) bool {
+func (v Status) Has(key string) bool {
 	return slices.ContainsFunc(v, func(f Finding) bool { return f.Key == key })
 }
 
 // WithUnreadable returns the health status with the finding that a part of the state cannot be read.
-func (v Verdict) WithUnreadable() Verdict {
+func (v Status) WithUnreadable() Status {
 	if !v.Has("unreadable") {
 		v.add("unreadable", Grave)
 	}
 	return v.sorted()
 }
 
-func (v *Verdict) add(key string, level Level, values ...any) {
+func (v *Status) add(key string, level Level, values ...any) {
 	*v = append(*v, Finding{key, level, values})
 }
 
-func (v Verdict) sorted() Verdict {
+func (v Status) sorted() Status {
 	slices.SortStableFunc(v, func(a, b Finding) int { return cmp.Compare(b.Level, a.Level) })
 	return v
 }
@@ -98,9 +98,9 @@ type Checker struct {
 	work  cache[work]
 }
 
-// Verdict returns the current health status. The result is valid even with an error, and then contains the finding
+// Status returns the current health status. The result is valid even with an error, and then contains the finding
 // "unreadable".
-func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
+func (c *Checker) Status(ctx context.Context) (Status, error) {
 	now := c.Clock.Now()
 	v := c.OfServers()
 	gates := c.gates.get(now, func() gateContacts { return c.readGateContacts(ctx) })
@@ -110,7 +110,8 @@ func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 		at := attendance.MillisOf(now)
 		return errors.Join(
 			v.addRetention(tx, at),
-			v.addShifts(tx, shifted.Days), v.addBackups(tx, c.Backups, now), v.addCertificate(tx, c.Address, now),
+			v.addTimeCorrections(tx, shifted.Days), v.addBackups(tx, c.Backups, now),
+			v.addCertificate(tx, c.Address, now),
 			v.addGateway(tx, at), v.addGates(tx, gates, at), v.addHome(tx), v.addRestore(tx), v.addPhotos(tx),
 			v.addProof(tx),
 		)
@@ -146,7 +147,7 @@ func (f Finding) IsOfTheSchool() bool { return slices.Contains(ofTheSchool, f.Ke
 
 // ForSchool returns the health status as the school sees it. For a hosted school, one finding replaces all findings
 // that concern the operator. It has the level of the worst, and names whom to call.
-func (v Verdict) ForSchool(h hosting.Hosting) (seen Verdict) {
+func (v Status) ForSchool(h hosting.Hosting) (seen Status) {
 	if !h.IsOn() {
 		return v
 	}

@@ -6,7 +6,7 @@ import (
 )
 
 // addPhotos warns while the school has no space for another photo of a letter.
-func (v *Verdict) addPhotos(tx *store.ReadTx) error {
+func (v *Status) addPhotos(tx *store.ReadTx) error {
 	areFull, err := photos.AreFull(tx)
 	if err != nil {
 		return err

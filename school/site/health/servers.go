@@ -18,7 +18,7 @@ const diskMargin = 4
 
 // OfServers returns the part of the health status that can be computed without reading the replicated state. It
 // contains all findings that stop check-ins.
-func (c *Checker) OfServers() Verdict {
+func (c *Checker) OfServers() Status {
 	v, reasons := ofStatus(c.Node.Status()), c.Incomplete()
 	if c.Queue.Usable() != nil {
 		v.add("queue_broken", Grave)
@@ -34,7 +34,7 @@ func (c *Checker) OfServers() Verdict {
 }
 
 // ofStatus returns the findings in the cluster's status. Within one level, a cause comes before its consequences.
-func ofStatus(s cluster.Status) (v Verdict) {
+func ofStatus(s cluster.Status) (v Status) {
 	// about adds one finding that names all matching nodes, if any node matches.
 	about := func(key string, level Level, matches func(cluster.NodeStatus) bool) {
 		var names []string
@@ -120,7 +120,7 @@ func slowNodes(s cluster.Status, delay func(cluster.NodeStatus) time.Duration) (
 }
 
 // addBlocked adds the connections that are blocked in one direction, from this node and to it.
-func (v *Verdict) addBlocked(s cluster.Status) {
+func (v *Status) addBlocked(s cluster.Status) {
 	level := Warning
 	isNeeded := func(n cluster.NodeStatus) bool { return n.Blocked && (n.Name == s.Node || n.Name == s.Leader) }
 	if slices.ContainsFunc(s.Nodes, isNeeded) {
@@ -139,7 +139,7 @@ func (v *Verdict) addBlocked(s cluster.Status) {
 }
 
 // addDiverged adds the nodes whose history contradicts this node's, and returns their names.
-func (v *Verdict) addDiverged(s cluster.Status) []string {
+func (v *Status) addDiverged(s cluster.Status) []string {
 	names, level := s.Diverged(), Grave
 	if s.Excluded {
 		level = Stopping

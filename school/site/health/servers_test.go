@@ -18,25 +18,25 @@ func TestBlockedServerIsNamedAndNotCalledDown(t *testing.T) {
 	// Each case changes the status of n1, which follows n2.
 	for name, c := range map[string]struct {
 		change func(*cluster.Status)
-		want   Verdict
+		want   Status
 	}{
 		"another follower": {
 			func(s *cluster.Status) { blockTo(s, 2) },
-			Verdict{{"blocked", Warning, []any{"n3", "n1"}}},
+			Status{{"blocked", Warning, []any{"n3", "n1"}}},
 		},
 		"the leader, and the third node is down": {
 			func(s *cluster.Status) {
 				blockTo(s, 1)
 				s.Nodes[2].Reachable = false
 			},
-			Verdict{{"no_quorum", Stopping, []any{"n3"}}, {"blocked", Grave, []any{"n2", "n1"}}},
+			Status{{"no_quorum", Stopping, []any{"n3"}}, {"blocked", Grave, []any{"n2", "n1"}}},
 		},
 		"the leader of two": {
 			func(s *cluster.Status) {
 				blockTo(s, 1)
 				s.Nodes, s.Fresh.Stale = s.Nodes[:2], true
 			},
-			Verdict{noLeader, {"blocked", Grave, []any{"n2", "n1"}}},
+			Status{noLeader, {"blocked", Grave, []any{"n2", "n1"}}},
 		},
 		"this node": {
 			func(s *cluster.Status) {
@@ -46,7 +46,7 @@ func TestBlockedServerIsNamedAndNotCalledDown(t *testing.T) {
 					{Node: "n2", Cause: cluster.BlockedFrom}, {Node: "n3", Cause: cluster.BlockedFrom},
 				}
 			},
-			Verdict{noLeader, {"blocked", Grave, []any{"n1", "n2, n3"}}},
+			Status{noLeader, {"blocked", Grave, []any{"n1", "n2, n3"}}},
 		},
 	} {
 		s := healthyStatus()
@@ -75,7 +75,7 @@ func TestMissingLeaderIsReportedOnceTheStateIsStale(t *testing.T) {
 	}
 
 	s.Fresh.Stale = true
-	if diff := cmp.Diff(Verdict{{Key: "no_leader", Level: Stopping}}, ofStatus(s)); diff != "" {
+	if diff := cmp.Diff(Status{{Key: "no_leader", Level: Stopping}}, ofStatus(s)); diff != "" {
 		t.Errorf("with a stale state (-want +got):\n%s", diff)
 	}
 }
@@ -84,7 +84,7 @@ func TestLaggingNodeDoesNotReportAMissingLeader(t *testing.T) {
 	t.Parallel()
 	s := healthyStatus()
 	s.Fresh.Stale, s.Fresh.Lags = true, true
-	if diff := cmp.Diff(Verdict{{Key: "lags", Level: Warning}}, ofStatus(s)); diff != "" {
+	if diff := cmp.Diff(Status{{Key: "lags", Level: Warning}}, ofStatus(s)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
@@ -94,7 +94,7 @@ func TestPostponedPurgeAndStuckNewServerAreReported(t *testing.T) {
 	s := healthyStatus()
 	s.Nodes[1].PurgeWaits, s.Nodes[2].SnapshotWaits = true, true
 	s.Nodes = append(s.Nodes, cluster.NodeStatus{Name: "n4", Reachable: true, Stall: cluster.StallBehind})
-	want := Verdict{
+	want := Status{
 		{"server_out", Warning, []any{"n4"}}, {"disk_low", Warning, []any{"n3"}}, {"purge_waits", Warning, []any{"n2"}},
 	}
 	if diff := cmp.Diff(want, ofStatus(s)); diff != "" {
@@ -107,7 +107,7 @@ func TestServerWithAnotherHistoryIsGraveAndNotCalledDown(t *testing.T) {
 	s := healthyStatus()
 	s.Nodes[2].Reachable = false
 	s.Refusals = []cluster.Refusal{{Node: "n3", Cause: cluster.OtherHistory}}
-	if diff := cmp.Diff(Verdict{{"diverged", Grave, []any{"n1", "n3"}}}, ofStatus(s)); diff != "" {
+	if diff := cmp.Diff(Status{{"diverged", Grave, []any{"n1", "n3"}}}, ofStatus(s)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

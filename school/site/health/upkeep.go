@@ -28,14 +28,15 @@ const (
 	SheetStep  = "sheet"
 )
 
-// addShifts reports a proposed time correction that waits for an administrator's answer. Such a correction would move
-// the check-ins that a wrong clock has dated. The finding is grave only if there are affected days.
-func (v *Verdict) addShifts(tx *store.ReadTx, affected attendance.DaySet) error {
-	all, err := tx.Shifts()
+// addTimeCorrections reports a proposed time correction that waits for an administrator's answer. Such a correction
+// would move the check-ins that a wrong clock has dated. The finding is grave only if there are affected days.
+func (v *Status) addTimeCorrections(tx *store.ReadTx, affected attendance.DaySet) error {
+	all, err := tx.TimeCorrections()
 	if err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(all, func(s attendance.Shift) bool { return s.State == attendance.ShiftOffered }) {
+	isOffered := func(s attendance.TimeCorrection) bool { return s.State == attendance.TimeCorrectionOffered }
+	if !slices.ContainsFunc(all, isOffered) {
 		return nil
 	}
 
@@ -48,7 +49,7 @@ func (v *Verdict) addShifts(tx *store.ReadTx, affected attendance.DaySet) error 
 }
 
 // addRetention asks how long to keep old data, once its deletion waits for that choice.
-func (v *Verdict) addRetention(tx *store.ReadTx, now attendance.Millis) error {
+func (v *Status) addRetention(tx *store.ReadTx, now attendance.Millis) error {
 	isNeeded, err := tx.NeedsRetentionChoice(tx.DayAt(now))
 	if err != nil {
 		return err
@@ -60,7 +61,7 @@ func (v *Verdict) addRetention(tx *store.ReadTx, now attendance.Millis) error {
 }
 
 // addBackups adds the findings about failed or missing backups, and about the recovery sheet.
-func (v *Verdict) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time) error {
+func (v *Status) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time) error {
 	isCopy, errCopy := backups.IsCopy(tx)
 	sum, errSum := b.Summary(tx, now)
 	aside, err := checklist.Aside(tx) // the steps that the school has skipped
@@ -95,7 +96,7 @@ func (v *Verdict) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time
 }
 
 // addRestore warns until an administrator has finished the tasks that follow the restore of a backup.
-func (v *Verdict) addRestore(tx *store.ReadTx) error {
+func (v *Status) addRestore(tx *store.ReadTx) error {
 	isOpen, err := backups.HasOpenTasks(tx)
 	if err != nil {
 		return err
@@ -108,7 +109,7 @@ func (v *Verdict) addRestore(tx *store.ReadTx) error {
 
 // addCertificate adds the findings about TLS: an outdated certificate authority (CA), a host that it cannot sign, and a
 // certificate that expires soon, has expired, or could not be obtained.
-func (v *Verdict) addCertificate(tx *store.ReadTx, address domain.Service, now time.Time) error {
+func (v *Status) addCertificate(tx *store.ReadTx, address domain.Service, now time.Time) error {
 	served := address.Served()
 	if served.HasRootKey { // The school's own CA is from release 0.3.0 or earlier.
 		v.add("old_authority", Warning)
@@ -144,7 +145,7 @@ func (v *Verdict) addCertificate(tx *store.ReadTx, address domain.Service, now t
 }
 
 // addPorts reports the ports 80 and 443 if the school's domain needs them and this node cannot open them.
-func (v *Verdict) addPorts(served domain.Served) {
+func (v *Status) addPorts(served domain.Served) {
 	for _, p := range served.Ports {
 		switch p.Harm {
 		case domain.NoAddress:
@@ -160,7 +161,7 @@ func (v *Verdict) addPorts(served domain.Served) {
 
 // addAge warns if the binary's source is more than a year old. It adds nothing if that date is unknown, or if the
 // cluster's time is in doubt.
-func (v *Verdict) addAge(date, now time.Time, t siteclock.Status) {
+func (v *Status) addAge(date, now time.Time, t siteclock.Status) {
 	isKnown := !date.IsZero() && t.Doubt == "" && !t.Jumped
 	if isKnown && now.After(date.AddDate(1, 0, 0)) {
 		v.add("old_program", Warning, attendance.MillisOf(date))
@@ -168,7 +169,7 @@ func (v *Verdict) addAge(date, now time.Time, t siteclock.Status) {
 }
 
 // addHome reports a failed check of the public URL, at which people reach the school from home.
-func (v *Verdict) addHome(tx *store.ReadTx) error {
+func (v *Status) addHome(tx *store.ReadTx) error {
 	way, err := home.Stored(tx)
 	if err != nil {
 		return err
@@ -191,7 +192,7 @@ func (v *Verdict) addHome(tx *store.ReadTx) error {
 }
 
 // addGateway reports the number of messages to guardians that the message gateway has failed to send.
-func (v *Verdict) addGateway(tx *store.ReadTx, now attendance.Millis) error {
+func (v *Status) addGateway(tx *store.ReadTx, now attendance.Millis) error {
 	stuck, err := notices.Stuck(tx, now)
 	if err != nil {
 		return err

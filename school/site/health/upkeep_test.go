@@ -27,7 +27,7 @@ func TestOnlyABinaryKnownToBeOverAYearOldIsAWarning(t *testing.T) {
 	} {
 		status := siteclock.Status{Jumped: c.jumped}
 		status.Doubt = c.doubt
-		var v Verdict
+		var v Status
 		v.addAge(c.date, date.AddDate(1, 0, c.days), status)
 		if v.Level() != c.want {
 			t.Errorf("%s: %v", c.name, v)

@@ -82,7 +82,7 @@ func (c *Checker) readWork(ctx context.Context) (w work) {
 }
 
 // addWork adds the warnings about failed jobs, webhooks and exports. It returns w.err.
-func (v *Verdict) addWork(w work) error {
+func (v *Status) addWork(w work) error {
 	if w.failedJobs > 0 {
 		v.add("job_failed", Warning, w.failedJobs)
 	}

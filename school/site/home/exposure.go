@@ -28,15 +28,15 @@ func MayBeStranger(tx *store.ReadTx, h hosting.Hosting, isOutside bool) (bool, e
 	return s.IsDirect, nil
 }
 
-// CheckSession returns access.ErrNoSession if the request may come from the internet, and the caller's session may have
+// CheckSignIn returns access.ErrNoSignIn if the request may come from the internet, and the caller's session may have
 // been opened with a guessable password.
-func CheckSession(tx *store.ReadTx, c *access.Caller) error {
+func CheckSignIn(tx *store.ReadTx, c *access.Caller) error {
 	isExposed, err := MayBeStranger(tx, c.Hosting(), c.ThroughTunnel())
 	if err != nil {
 		return err
 	}
 	if isExposed && c.MayBeGuessed() {
-		return access.ErrNoSession
+		return access.ErrNoSignIn
 	}
 	return nil
 }

@@ -58,11 +58,11 @@ type grant struct {
 }
 
 func grantOf(tx *store.ReadTx, u attendance.User) (grant, error) {
-	secret, err := tx.Secret(attendance.SessionSecret)
+	secret, err := tx.Secret(attendance.SignInSecret)
 	if err != nil {
 		return grant{}, err
 	}
-	return grant{Account: u.UpdatedAt, Epoch: u.SessionEpoch, Global: tx.Meta().SessionEpoch, Secret: secret.ID}, nil
+	return grant{Account: u.UpdatedAt, Epoch: u.SignInEpoch, Global: tx.Meta().SignInEpoch, Secret: secret.ID}, nil
 }
 
 // isGranted reports whether the creator's account and sessions are unchanged since the token was created. For example,

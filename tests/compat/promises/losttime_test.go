@@ -107,7 +107,7 @@ func (s *stalledSchool) markAway(away int) {
 
 // codes returns the attendance codes of Monday and Tuesday.
 func (s *stalledSchool) codes() string {
-	return s.lettersOf(s.class, s.monday) + " " + s.lettersOf(s.class, s.tuesday)
+	return s.codesOf(s.class, s.monday) + " " + s.codesOf(s.class, s.tuesday)
 }
 
 // decisionsOfRecentScans is the result of resendScans if the lost time does not count. Otherwise the scans would be

@@ -292,7 +292,7 @@ func (g *guard) upgrade() {
 	if isPrevious(g.release) {
 		g.compareHookHeaders(delivered)
 	}
-	g.compareAccess("upgrade", s.site, s.device, s.pupilSession, s.teacherSession, s.script)
+	g.compareAccess("upgrade", s.site, s.device, s.pupilSignIn, s.teacherSignIn, s.script)
 	g.compareScript("upgrade", s.site, http.StatusOK)
 	g.compareGuardiansPhone()
 	g.compareFamilies("upgrade", s.site)

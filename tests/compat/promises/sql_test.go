@@ -122,14 +122,14 @@ func (s *site) awaitExports() {
 			if seq != number(events[len(events)-1], "seq") {
 				return fmt.Errorf("it is at event %v", seq)
 			}
-			return s.checkLetters(db, d, events)
+			return s.checkCodes(db, d, events)
 		})
 	}
 }
 
-// checkLetters returns an error while an export lacks attendance codes. The last correction is the last change of a
+// checkCodes returns an error while an export lacks attendance codes. The last correction is the last change of a
 // finished day in the story, and so the last event after which the export stores its position.
-func (s *site) checkLetters(db *sql.DB, d dialect, events []any) error {
+func (s *site) checkCodes(db *sql.DB, d dialect, events []any) error {
 	if tables, err := readColumns(db, d); err != nil || tables["hadir_days"] == nil {
 		return err
 	}

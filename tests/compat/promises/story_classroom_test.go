@@ -90,14 +90,14 @@ func (s *school) shiftMorning() {
 	if since(s.release, "0.5.0") {
 		want = "TTTT??" // Late check-ins do not show that the gate has worked.
 	}
-	s.expect("letters under a wrong clock", s.lettersOf(s.room.id, s.date(0)), want)
+	s.expect("letters under a wrong clock", s.codesOf(s.room.id, s.date(0)), want)
 
 	s.proposeCorrection(from.Format(momentLayout), s.now().Format(momentLayout))
 	events := s.correctTime(s.date(0) + "T06:50")
 
 	withdrawn := slices.DeleteFunc(events, func(e any) bool { return text(e, "type") != "attendance.withdrawn" })
 	s.expect("records that a shift withdraws", fmt.Sprint(len(withdrawn)), "4")
-	s.expect("letters of a shifted morning", s.lettersOf(s.room.id, s.date(0)), "HHHHAA")
+	s.expect("letters of a shifted morning", s.codesOf(s.room.id, s.date(0)), "HHHHAA")
 
 	records := fmt.Sprint("/attendances?user_id=", s.room.pupils[0])
 	var times []string
@@ -119,14 +119,14 @@ func (s *school) proposeCorrection(from, until string) {
 	s.catchUp()
 }
 
-var shiftOffer = regexp.MustCompile(`name="offer" value="([^"]+)"`)
+var timeCorrectionOffer = regexp.MustCompile(`name="offer" value="([^"]+)"`)
 
 // correctTime accepts the proposed time correction with the true moment of its first entry. It waits for the end of
 // the correction, and returns all events.
 func (s *school) correctTime(really string) (events []any) {
 	admin := s.adminBrowser()
 	page, _ := s.open("/admin/clock", admin)
-	offer := shiftOffer.FindSubmatch(page.raw)
+	offer := timeCorrectionOffer.FindSubmatch(page.raw)
 	if offer == nil {
 		s.t.Fatalf("/admin/clock proposes no time correction: %s", page)
 	}
@@ -174,7 +174,7 @@ func (s *school) lesson(date string, body object) object {
 
 // holdLesson lets the teacher enter today's lesson. One pupil has come and skips it, and two have not come.
 func (s *school) holdLesson() {
-	p, own := s.room.pupils, as(s.teacherSession)
+	p, own := s.room.pupils, as(s.teacherSignIn)
 	mistake := s.do("a lesson by mistake", "POST /lessons", s.lesson(s.date(0), object{"state": "cancelled"}), own)
 	s.do("delete a lesson", fmt.Sprint("DELETE /lessons/", mistake.id()), nil, own)
 
@@ -225,21 +225,21 @@ var letterOf = map[string]string{
 	"present": "H", "late": "T", "sick": "S", "excused": "I", "on_duty": "D", "absent": "A", "skipped": "B",
 }
 
-// lettersOf returns an attendance code for each pupil of a class, from the recap of a date's month.
-func (s *site) lettersOf(class int, date string) (letters string) {
+// codesOf returns an attendance code for each pupil of a class, from the recap of a date's month.
+func (s *site) codesOf(class int, date string) (codes string) {
 	at, err := time.Parse(time.DateOnly, date)
 	must(s.t, err)
 	sheets := list(s.read(nil, fmt.Sprintf("/recap?group_id=%d&month=%.7s", class, date)), "items")
 	for _, row := range list(sheets[0], "rows") {
 		if slices.ContainsFunc(list(row, "not_taken"), func(v any) bool { return text(v, "date") == date }) {
-			letters += "?"
+			codes += "?"
 			continue
 		}
 		for _, code := range list(list(row, "days")[at.Day()-1]) {
-			letters += letterOf[text(code)]
+			codes += letterOf[text(code)]
 		}
 	}
-	return letters
+	return codes
 }
 
 // marksOf returns a mark for each pupil of a lesson, in the order of their ids.

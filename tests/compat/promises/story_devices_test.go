@@ -56,7 +56,7 @@ func (s *school) saveRollCalls() {
 	k.queuedForm = s.fillRollCall(admin, "07:20", map[int]string{0: "sick", 1: "sick"})
 	form := s.fillRollCall(k.teacher, "07:30", map[int]string{0: "present", 1: "absent"})
 	s.submit(k.rollCallPath(), s.browser(homeroomEmail, password), form)
-	s.expect("attendance codes of a delayed roll call", s.lettersOf(k.class, k.date), "HA??")
+	s.expect("attendance codes of a delayed roll call", s.codesOf(k.class, k.date), "HA??")
 
 	k.arrival = k.arrivalOfTeacher(s.site)
 	s.expect("a roll call is its teacher's arrival", fmt.Sprint(k.arrival != ""), "true")
@@ -136,7 +136,7 @@ func (s *school) confirmAfterBackup() {
 	if receipt == nil || k.confirmedForm.Get("receipt") == "" {
 		s.t.Fatalf("the release omits a receipt: scan %v, form %v", receipt, saved.header)
 	}
-	if got := s.lettersOf(k.class, k.date); got != codesWithKeptEntries {
+	if got := s.codesOf(k.class, k.date); got != codesWithKeptEntries {
 		s.t.Fatalf("the release gives the attendance codes %s, and the story intends %s", got, codesWithKeptEntries)
 	}
 
@@ -163,7 +163,7 @@ func (g *guard) compareConfirmedEntries(when string, at *site, want string) {
 	if r := at.call(k.confirmedScan); r.status != http.StatusCreated || field(r.body, "receipt") == nil {
 		g.add(storage, "%s: a resent card scan gets no receipt: %s", when, r)
 	}
-	if got := at.lettersOf(k.class, k.date); got != want {
+	if got := at.codesOf(k.class, k.date); got != want {
 		g.add(storage, "%s: resent entries give the attendance codes %s, want %s", when, got, want)
 	}
 	if records := list(at.read(nil, fmt.Sprint("/attendances?user_id=", k.pupils[3])), "items"); len(records) != 1 {
@@ -181,7 +181,7 @@ func (g *guard) compareQueuedForm(when string, at *site) {
 	g.deliverForm(when, at, at.adminBrowser(), k.queuedForm)
 
 	const want = "HSHT"
-	if got := at.lettersOf(k.class, k.date); got != want {
+	if got := at.codesOf(k.class, k.date); got != want {
 		g.add(storage, "%s: a queued roll call gives the attendance codes %s, want %s", when, got, want)
 	}
 }

@@ -58,7 +58,7 @@ func (s *school) facts() {
 		object{"user_ids": []int{pupil(4), pupil(5)}, "first": day(4), "code": "on_duty", "text": "lomba"},
 		object{"last": day(5)},
 		object{"group_ids": class, "first": day(9), "code": "excused"})
-	s.do("request leave", "POST /notes", object{"first": s.date(2), "code": "excused"}, as(s.pupilSession))
+	s.do("request leave", "POST /notes", object{"first": s.date(2), "code": "excused"}, as(s.pupilSignIn))
 	s.fact("/corrections",
 		object{"user_id": pupil(2), "date": day(6), "in": "07:30", "reason": "card forgotten"},
 		object{"in": "07:35"},
@@ -95,7 +95,7 @@ func (s *school) closeMonth() {
 	month := s.lastMonth(1)[:len("2006-01")]
 	s.do("close a month", "POST /closings", object{"month": month, "group_id": s.class})
 	s.try("a teacher changes a closed month", "POST /notes",
-		object{"user_id": pupil(3), "first": s.lastMonth(8), "code": "sick"}, as(s.teacherSession))
+		object{"user_id": pupil(3), "first": s.lastMonth(8), "code": "sick"}, as(s.teacherSignIn))
 	s.do("change a closed month", "POST /corrections",
 		object{"user_id": pupil(3), "date": s.lastMonth(7), "code": "present", "reason": "found later"})
 

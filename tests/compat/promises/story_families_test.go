@@ -165,7 +165,7 @@ func (s *school) tellParents() {
 	s.stored.messages += len(phones)
 	s.expect("receivers of the confirmation", strings.Join(phones, " "), phoneOf(told))
 
-	absent, own := s.room.pupils[4], as(s.teacherSession)
+	absent, own := s.room.pupils[4], as(s.teacherSignIn)
 	s.do("tell the parents", "POST /notices/answer", object{"user_id": absent, "date": s.date(0), "act": "told"}, own)
 	s.look("GET /notices/pupils", nil, own)
 	path := fmt.Sprintf("/notices?date=%s&user_id=%d", s.date(0), absent)

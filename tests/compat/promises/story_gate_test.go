@@ -48,7 +48,7 @@ func (s *school) cards() {
 
 	gate := s.do("state of a gate screen", "GET /gate/state", nil, atPage(s.screens["/gate"]))
 	key := api.NewKey()
-	s.checkIn("gate code", s.teacherSession, object{"type": "out"}, withKey(key), withHeader(s.proofs(gate.body, key)))
+	s.checkIn("gate code", s.teacherSignIn, object{"type": "out"}, withKey(key), withHeader(s.proofs(gate.body, key)))
 }
 
 // proofs returns the headers with which a phone proves that it has scanned a gate screen.

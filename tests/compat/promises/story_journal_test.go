@@ -105,7 +105,7 @@ func (g *guard) compareObservations(when string, at *site) {
 	}
 
 	const want = "H?????"
-	if got := at.lettersOf(s.room.id, text(lesson.body, "date")); got != want {
+	if got := at.codesOf(s.room.id, text(lesson.body, "date")); got != want {
 		g.add(storage, "%s: a deleted lesson leaves the attendance codes %s, want %s", when, got, want)
 	}
 }

@@ -156,7 +156,7 @@ func (s *school) closeLargeClass() {
 
 	recap := "/recap" + s.closeFor("class Teratai", class)
 	s.expectRevision("large class", s.look("GET "+recap, nil))
-	s.expect("attendance codes of a large class", s.lettersOf(class, date), strings.Repeat("?", size-1)+"D")
+	s.expect("attendance codes of a large class", s.codesOf(class, date), strings.Repeat("?", size-1)+"D")
 	s.sign(recap + "&revision=1")
 }
 

@@ -90,7 +90,7 @@ type queuedCheckIn struct {
 
 // loseQuorum kills two nodes, has the third one queue check-ins on its disk and in Redis, and stops it.
 func (s *school) loseQuorum(stream *listener) {
-	leaving := text(s.session("one more session", aniEmail, password).body, "token")
+	leaving := text(s.signInWith("one more session", aniEmail, password).body, "token")
 	for _, n := range s.Nodes[1:] {
 		n.Kill()
 	}

@@ -28,8 +28,8 @@ func (s *school) comeFromHome() {
 	s.expect("visitors from outside", s.visit(s.site), "guardian true, pupil 200, administrator 401")
 
 	home := atNode(s.outside[0])
-	session := s.do("sign in from outside", "POST /session", ownPassword, as(guest), home)
-	r := s.do("check in from outside", "POST /checkins", object{"type": "in"}, as(text(session.body, "token")), home)
+	signedIn := s.do("sign in from outside", "POST /session", ownPassword, as(guest), home)
+	r := s.do("check in from outside", "POST /checkins", object{"type": "in"}, as(text(signedIn.body, "token")), home)
 	s.expect("evidence from outside", fmt.Sprint(field(r.body, "attendance", "evidence", "from_outside")), "true")
 }
 

@@ -19,7 +19,7 @@ func (s *school) attachPhoto() {
 	if !since(s.release, "0.8.0") {
 		return
 	}
-	own, asPNG := as(s.pupilSession), withHeader(map[string]string{"Content-Type": "image/png"})
+	own, asPNG := as(s.pupilSignIn), withHeader(map[string]string{"Content-Type": "image/png"})
 	note := s.do("report sick with a letter", "POST /notes", object{"first": s.date(4), "code": "sick"}, own).id()
 	path := fmt.Sprintf("/notes/%d/photo", note)
 

@@ -11,8 +11,8 @@ import (
 // classDay is a day of the classroom, with the attendance codes that 0.4.0 and later releases compute for it.
 type classDay struct{ name, in040, since050 string }
 
-// letters returns the attendance codes of the day when a release has entered it.
-func (d classDay) letters(r release.Release) string {
+// codes returns the attendance codes of the day when a release has entered it.
+func (d classDay) codes(r release.Release) string {
 	if since(r, "0.5.0") {
 		return d.since050
 	}
@@ -66,7 +66,7 @@ func (s *school) enterSampleDays(month string, day func(int) string) {
 	s.expect(month+": a lesson is the roll", fmt.Sprint(field(asRoll.body, "is_roll")), "true")
 
 	for d, want := range sampleDays {
-		s.expect(month+": letters of "+want.name, s.lettersOf(s.room.id, day(d+1)), want.letters(s.release))
+		s.expect(month+": letters of "+want.name, s.codesOf(s.room.id, day(d+1)), want.codes(s.release))
 	}
 }
 
@@ -81,8 +81,8 @@ func (g *guard) compareOpenMonth(when string, at *site) {
 	}
 	unseen := strings.NewReplacer("?", "A")
 	for d, sample := range sampleDays {
-		was := sample.letters(g.release)
-		is, promise := at.lettersOf(s.room.id, monthsBefore(s.stored.at, 2, d+1)), storage
+		was := sample.codes(g.release)
+		is, promise := at.codesOf(s.room.id, monthsBefore(s.stored.at, 2, d+1)), storage
 		if unseen.Replace(is) != unseen.Replace(was) {
 			promise = signatures
 		}
@@ -98,7 +98,7 @@ func (s *school) signRecap() {
 	s.enterSampleDays("last month", day)
 	month := s.closeFor("classroom", s.room.id)
 	for d, want := range sampleDays {
-		s.expect("signed letters of "+want.name, s.lettersOf(s.room.id, day(d+1)), want.letters(s.release))
+		s.expect("signed letters of "+want.name, s.codesOf(s.room.id, day(d+1)), want.codes(s.release))
 	}
 
 	recap := "/recap" + month

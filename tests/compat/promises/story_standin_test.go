@@ -39,15 +39,15 @@ func (s *school) nameStandIn() {
 
 // standInAccess describes the classes in which the stand-in may read today's attendance at a site.
 func (s *school) standInAccess(at *site) string {
-	session := at.call(newRequest("POST /session", object{"email": standInEmail, "password": password}, as(guest)))
-	if !session.ok() {
-		return "cannot sign in: " + session.String()
+	signedIn := at.call(newRequest("POST /session", object{"email": standInEmail, "password": password}, as(guest)))
+	if !signedIn.ok() {
+		return "cannot sign in: " + signedIn.String()
 	}
 
 	today := at.now().Format(time.DateOnly)
 	mayRead := func(user int) bool {
 		line := fmt.Sprintf("GET /days?user_id=%d&from=%s&to=%s", user, today, today)
-		r := at.call(newRequest(line, nil, as(text(session.body, "token"))))
+		r := at.call(newRequest(line, nil, as(text(signedIn.body, "token"))))
 		return len(list(r.body, "items")) > 0
 	}
 	return fmt.Sprintf("covered class %t, other class %t", mayRead(s.room.pupils[0]), mayRead(pupil(0)))

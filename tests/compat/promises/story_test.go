@@ -12,17 +12,17 @@ import (
 
 // cast is who and what the story is about.
 type cast struct {
-	class, department            int
-	ani                          int // a pupil with a name beyond ASCII
-	pupilSession, teacherSession string
-	device, revokedDevice        string
-	script                       string            // an API token
-	screens                      map[string]string // cookies by path
-	browsers                     map[string]string // cookies by role
-	room                         classroom
-	kept                         keptEntries
-	photo                        storedPhoto
-	partialRevision              string // path of a revision that omits the start of its month
+	class, department          int
+	ani                        int // a pupil with a name beyond ASCII
+	pupilSignIn, teacherSignIn string
+	device, revokedDevice      string
+	script                     string            // an API token
+	screens                    map[string]string // cookies by path
+	browsers                   map[string]string // cookies by role
+	room                       classroom
+	kept                       keptEntries
+	photo                      storedPhoto
+	partialRevision            string // path of a revision that omits the start of its month
 	families
 }
 
@@ -224,16 +224,16 @@ func (s *school) configure() {
 	s.submit(barcodesPath, admin, url.Values{"admit": {"true"}})
 }
 
-func (s *school) session(label, email, password string) response {
+func (s *school) signInWith(label, email, password string) response {
 	s.t.Helper()
 	return s.try(label, "POST /session", object{"email": email, "password": password}, as(guest))
 }
 
 func (s *school) signInPeople() {
-	s.pupilSession = text(s.session("a pupil signs in", aniEmail, password).body, "token")
-	signedIn := s.session("a teacher signs in", harness.TeacherEmail, harness.StudentPassword)
-	s.teacherSession = text(signedIn.body, "token")
-	s.session("wrong password", aniEmail, "wrong "+password)
+	s.pupilSignIn = text(s.signInWith("a pupil signs in", aniEmail, password).body, "token")
+	signedIn := s.signInWith("a teacher signs in", harness.TeacherEmail, harness.StudentPassword)
+	s.teacherSignIn = text(signedIn.body, "token")
+	s.signInWith("wrong password", aniEmail, "wrong "+password)
 	s.browsers = map[string]string{
 		"admin":   s.adminBrowser(),
 		"teacher": s.browser(harness.TeacherEmail, harness.StudentPassword),
@@ -263,14 +263,14 @@ func (s *school) expect(label, got, want string) {
 }
 
 func (s *school) checkInPeople() {
-	ani := s.pupilSession
+	ani := s.pupilSignIn
 	first := s.checkIn("check in", ani, atSchool(object{}))
 	key := text(first.body, "key")
 	s.do("repeat a check-in", "POST /checkins", atSchool(object{"type": "in"}), as(ani), withKey(key))
 	s.try("reuse a key", "POST /checkins", object{"type": "out"}, as(ani), withKey(key))
 	s.do("read a check-in", "GET /checkins/"+key, nil, as(ani))
 	s.checkIn("duplicate", ani, atSchool(object{}))
-	s.checkIn("by a teacher", s.teacherSession, object{"user_id": pupil(1), "location_error": "denied"})
+	s.checkIn("by a teacher", s.teacherSignIn, object{"user_id": pupil(1), "location_error": "denied"})
 	s.checkIn("by a device", s.device, object{"user_id": pupil(2), "latitude": -6, "longitude": 107, "accuracy_m": 5})
 	s.checkIn("unknown person", s.device, object{"user_id": 987654})
 	s.try("invalid check-in", "POST /checkins", object{"type": "sideways"})
@@ -280,8 +280,8 @@ func (s *school) checkInPeople() {
 		return more
 	}
 	s.checkIn("offline phone", ani, offline(40*time.Minute, atSchool(object{"type": "out"})))
-	s.checkIn("offline phone of a teacher", s.teacherSession, offline(3*time.Hour, object{}))
-	s.checkIn("offline phone, a day ago", s.teacherSession, offline(26*time.Hour, object{"type": "out"}))
+	s.checkIn("offline phone of a teacher", s.teacherSignIn, offline(3*time.Hour, object{}))
+	s.checkIn("offline phone, a day ago", s.teacherSignIn, offline(26*time.Hour, object{"type": "out"}))
 	s.checkIn("offline device", s.device, offline(3*time.Hour, object{"user_id": pupil(3)}))
 	for i, n := range []int{4, 4, 5, 6} {
 		body := offline(10*day-time.Duration(i)*time.Minute, atSchool(object{"user_id": pupil(n)}))
@@ -322,13 +322,13 @@ func (s *school) changePeople() {
 	s.try("unknown user", "GET /users/987654", nil)
 
 	s.do("set a password", "POST "+user(8)+"/password", object{"password": password})
-	own := text(s.session("the new password", harness.StudentEmail(8), password).body, "token")
+	own := text(s.signInWith("the new password", harness.StudentEmail(8), password).body, "token")
 	s.do("change the own password", "POST "+user(8)+"/password",
 		object{"password": password + "-2", "current_password": password}, as(own))
 	if s.api.has("GET /users/{}/sessions") {
-		own := as(text(s.session("the changed password", harness.StudentEmail(8), password+"-2").body, "token"))
-		sessions := list(s.look("GET "+user(8)+"/sessions", nil, own).body, "items") // the caller's comes first
-		s.do("end a session", "DELETE "+user(8)+"/sessions/"+text(sessions[0], "id"), nil, own)
+		own := as(text(s.signInWith("the changed password", harness.StudentEmail(8), password+"-2").body, "token"))
+		signIns := list(s.look("GET "+user(8)+"/sessions", nil, own).body, "items") // the caller's comes first
+		s.do("end a session", "DELETE "+user(8)+"/sessions/"+text(signIns[0], "id"), nil, own)
 	}
 	s.do("end all sessions of a person", "DELETE "+user(8)+"/sessions", nil)
 
@@ -379,7 +379,7 @@ func (s *school) importPeople() {
 	s.do("a second class is listed", "GET /users?q=Twice", nil)
 	line := fmt.Sprintf("Student 13,%s,student,,%s\n", harness.StudentEmail(13), password)
 	s.job("import of another password", "POST /imports", header+line)
-	s.session("the password from before the import", harness.StudentEmail(13), harness.StudentPassword)
+	s.signInWith("the password from before the import", harness.StudentEmail(13), harness.StudentPassword)
 	if since(s.release, "0.8.0") {
 		choices := url.Values{
 			"sheets": {`{"*":{"no_header":true,"class":"Class 1"}}`}, "columns": {`{"#1":"nis","#2":"name"}`},
@@ -407,11 +407,11 @@ func (s *school) runScript() {
 func (s *school) readAsEveryone() {
 	own := fmt.Sprint("/users/", s.ani)
 	for _, path := range []string{"/session", own, "/users", "/groups", "/logs", "/tokens"} {
-		s.try("a pupil reads "+path, "GET "+path, nil, as(s.pupilSession))
+		s.try("a pupil reads "+path, "GET "+path, nil, as(s.pupilSignIn))
 		s.try("a guest reads "+path, "GET "+path, nil, as(guest))
 	}
 	for _, path := range []string{"/session", own, "/groups", "/users?q=Student+1", "/tokens"} {
-		s.try("a teacher reads "+path, "GET "+path, nil, as(s.teacherSession))
+		s.try("a teacher reads "+path, "GET "+path, nil, as(s.teacherSignIn))
 	}
 	records := fmt.Sprintf("GET /attendances?user_id=%d&from=%s&to=%s", pupil(2), s.date(-25), s.date(0))
 	s.do("records of a person", records, nil)
@@ -419,7 +419,7 @@ func (s *school) readAsEveryone() {
 	s.job("report", "POST /reports", object{"date": s.date(0), "user_id": pupil(2)})
 
 	s.look("GET /stats/today", nil)
-	counted := s.call(newRequest("GET /stats/today?consistency=strong", nil, as(s.pupilSession)))
+	counted := s.call(newRequest("GET /stats/today?consistency=strong", nil, as(s.pupilSignIn)))
 	s.observe("a pupil's figures count others", number(counted.body, "types", "attendance.accepted") > 2)
 }
 

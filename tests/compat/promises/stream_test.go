@@ -87,7 +87,7 @@ func (s *school) requestStatus() {
 		return
 	}
 	s.view("frame status", s.statusFrame(s.Admin.Token))
-	s.view("frame status of a pupil", s.statusFrame(s.pupilSession))
+	s.view("frame status of a pupil", s.statusFrame(s.pupilSignIn))
 }
 
 // statusFrame opens a stream with a token, and returns the response to a status request.

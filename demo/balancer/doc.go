@@ -1,4 +1,4 @@
-// Package front implements the demo's load balancer, which serves all nodes at one address.
+// Package balancer implements the demo's load balancer, which serves all nodes at one address.
 //
 // It distributes requests round robin, regardless of which node leads. The path /n/{id}/… addresses a specific node.
 // It is a substitute for nginx in the demo only, and provides no TLS, rate limits or caching.
@@ -14,4 +14,4 @@
 //   - A frozen node accepts connections but never responds. After SetFrozen, it receives only requests that address
 //     it by id. Without that call, the first request to the node waits for RetryTimeout before it is retried. A
 //     request that cannot be retried waits much longer, because abandoning it would not undo it.
-package front
+package balancer

@@ -1,4 +1,4 @@
-package front
+package balancer
 
 import (
 	"context"
@@ -29,7 +29,7 @@ type node struct {
 }
 
 // Add adds a node with a new id. Until SetServing includes it, it receives only requests that address it by id.
-func (f *Front) Add(added Node) {
+func (f *Balancer) Add(added Node) {
 	n := &node{Node: added}
 	n.setFrozen(false)
 	f.mu.Lock()
@@ -38,28 +38,28 @@ func (f *Front) Add(added Node) {
 }
 
 // Remove forgets a node. Its current requests continue.
-func (f *Front) Remove(id string) {
+func (f *Balancer) Remove(id string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.nodes = slices.DeleteFunc(slices.Clone(f.nodes), func(n *node) bool { return n.ID == id })
 }
 
 // SetServing includes a node in the round robin, or excludes it.
-func (f *Front) SetServing(id string, isServing bool) {
+func (f *Balancer) SetServing(id string, isServing bool) {
 	if n := f.node(id); n != nil {
 		n.serving.Store(isServing)
 	}
 }
 
 // list returns the current nodes. The caller must not modify the slice.
-func (f *Front) list() []*node {
+func (f *Balancer) list() []*node {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.nodes
 }
 
 // node returns the node with an id, or nil.
-func (f *Front) node(id string) *node {
+func (f *Balancer) node(id string) *node {
 	for _, n := range f.list() {
 		if n.ID == id {
 			return n
@@ -89,7 +89,7 @@ func (n *node) untilFrozen() context.Context {
 
 // SetFrozen excludes a node that is known to be frozen, or includes it again. Requests that wait for its response go
 // to the next node at once, if they may be retried.
-func (f *Front) SetFrozen(id string, frozen bool) {
+func (f *Balancer) SetFrozen(id string, frozen bool) {
 	if n := f.node(id); n != nil {
 		n.setFrozen(frozen)
 	}
@@ -97,14 +97,14 @@ func (f *Front) SetFrozen(id string, frozen bool) {
 
 // SetCutOff notes whether a node is cut off from the other nodes. Such a node can only queue check-ins and serve stale
 // reads, so the other nodes are preferred.
-func (f *Front) SetCutOff(id string, isCutOff bool) {
+func (f *Balancer) SetCutOff(id string, isCutOff bool) {
 	if n := f.node(id); n != nil {
 		n.cutOff.Store(isCutOff)
 	}
 }
 
 // try sends a request that may be retried. It gives up when the node is frozen before it has responded.
-func (f *Front) try(req *http.Request, n *node) (*http.Response, error) {
+func (f *Balancer) try(req *http.Request, n *node) (*http.Response, error) {
 	ctx, cancel := context.WithCancel(req.Context()) // ends with the request, after the body was read
 	// A freeze cancels the request only until try returns, because the deferred call unregisters cancel.
 	defer context.AfterFunc(n.untilFrozen(), cancel)()
@@ -112,7 +112,7 @@ func (f *Front) try(req *http.Request, n *node) (*http.Response, error) {
 }
 
 // markDown excludes a node and starts to probe it.
-func (f *Front) markDown(n *node, cause error) {
+func (f *Balancer) markDown(n *node, cause error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.life.Err() != nil || !n.down.CompareAndSwap(false, true) {
@@ -123,14 +123,14 @@ func (f *Front) markDown(n *node, cause error) {
 }
 
 // MarkDown excludes a node at once, before a request fails.
-func (f *Front) MarkDown(id string, cause error) {
+func (f *Balancer) MarkDown(id string, cause error) {
 	if n := f.node(id); n != nil {
 		f.markDown(n, cause)
 	}
 }
 
 // probe waits until a node is healthy again, or has been removed.
-func (f *Front) probe(n *node) {
+func (f *Balancer) probe(n *node) {
 	ticker := time.NewTicker(f.cfg.ProbeEvery)
 	defer ticker.Stop()
 	for !f.healthy(n) {
@@ -147,7 +147,7 @@ func (f *Front) probe(n *node) {
 	f.cfg.Log.Info("node is up again", "node", n.ID)
 }
 
-func (f *Front) healthy(n *node) bool {
+func (f *Balancer) healthy(n *node) bool {
 	ctx, cancel := context.WithTimeout(f.life, f.cfg.RetryTimeout)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, n.URL.JoinPath("healthz").String(), http.NoBody)

@@ -1,4 +1,4 @@
-package front
+package balancer
 
 import (
 	"bytes"
@@ -47,8 +47,8 @@ const (
 
 var errNoNode = errors.New("no node responds")
 
-// Front is the demo's load balancer. It implements http.Handler, and Close stops its probes.
-type Front struct {
+// Balancer is the demo's load balancer. It implements http.Handler, and Close stops its probes.
+type Balancer struct {
 	cfg Config
 	// These count the requests in the two round-robin rotations; see turn.
 	browserTurns, otherTurns atomic.Uint64
@@ -65,10 +65,10 @@ type Front struct {
 }
 
 // New returns a Front for the nodes, which are serving and up at first.
-func New(cfg Config) *Front {
+func New(cfg Config) *Balancer {
 	cfg.RetryTimeout = cmp.Or(cfg.RetryTimeout, 4*time.Second)
 	cfg.ProbeEvery = cmp.Or(cfg.ProbeEvery, 250*time.Millisecond)
-	f := &Front{cfg: cfg, quick: transport(cfg.RetryTimeout), slow: transport(slowTimeout)}
+	f := &Balancer{cfg: cfg, quick: transport(cfg.RetryTimeout), slow: transport(slowTimeout)}
 	f.life, f.end = context.WithCancel(context.Background())
 	for _, n := range cfg.Nodes {
 		f.Add(n)
@@ -85,7 +85,7 @@ func New(cfg Config) *Front {
 }
 
 // Close stops the probes and closes idle connections. Current requests continue.
-func (f *Front) Close() {
+func (f *Balancer) Close() {
 	f.mu.Lock()
 	f.end()
 	f.mu.Unlock()
@@ -95,7 +95,7 @@ func (f *Front) Close() {
 }
 
 // ServeHTTP implements http.Handler.
-func (f *Front) ServeHTTP(w http.ResponseWriter, r *http.Request) { f.proxy.ServeHTTP(w, r) }
+func (f *Balancer) ServeHTTP(w http.ResponseWriter, r *http.Request) { f.proxy.ServeHTTP(w, r) }
 
 func transport(timeout time.Duration) *http.Transport {
 	return &http.Transport{
@@ -114,7 +114,7 @@ func rewrite(p *httputil.ProxyRequest) {
 }
 
 // handleError responds to a request that no node has responded to.
-func (f *Front) handleError(w http.ResponseWriter, r *http.Request, err error) {
+func (f *Balancer) handleError(w http.ResponseWriter, r *http.Request, err error) {
 	if r.Context().Err() != nil {
 		return // the client is gone
 	}
@@ -148,7 +148,7 @@ var errUnknownNode = errors.New("unknown node")
 
 // RoundTrip implements http.RoundTripper. It selects the node, and retries where that is allowed.
 // req is a copy that only this method uses.
-func (f *Front) RoundTrip(req *http.Request) (*http.Response, error) {
+func (f *Balancer) RoundTrip(req *http.Request) (*http.Response, error) {
 	if id, path, ok := SplitNode(req.URL); ok {
 		return f.sendTo(req, id, path)
 	}
@@ -167,7 +167,7 @@ func (f *Front) RoundTrip(req *http.Request) (*http.Response, error) {
 }
 
 // retry sends a request to one node after another until one responds.
-func (f *Front) retry(req *http.Request) (*http.Response, error) {
+func (f *Balancer) retry(req *http.Request) (*http.Response, error) {
 	rewind, complete, err := bufferBody(req)
 	if err != nil {
 		return nil, err
@@ -203,7 +203,7 @@ func (f *Front) retry(req *http.Request) (*http.Response, error) {
 //
 // With a single rotation, polls and the simulated morning would use up turns in between. A page's 30 check-ins would
 // then not reach three nodes ten times each, and two check-ins from curl might reach the same node.
-func (f *Front) turn(req *http.Request) uint64 {
+func (f *Balancer) turn(req *http.Request) uint64 {
 	// A cookie indicates a browser. A missing key indicates a client such as curl.
 	isByHand := req.Header.Get("Cookie") != "" || req.Header.Get("Idempotency-Key") == ""
 	if req.URL.Path == checkInsPath && isByHand {
@@ -218,7 +218,7 @@ func (f *Front) turn(req *http.Request) uint64 {
 //
 // up is the size of the first set that is not empty. A 502 or 503 is retried only within that set. The later nodes are
 // tried only after an error, such as a refused connection or a timeout.
-func (f *Front) order(turn uint64) (order []*node, up int) {
+func (f *Balancer) order(turn uint64) (order []*node, up int) {
 	var connected, cutOff, down []*node
 	for _, n := range f.list() {
 		if !n.serving.Load() || n.untilFrozen().Err() != nil {
@@ -247,7 +247,7 @@ func rotate(nodes []*node, turn uint64) []*node {
 }
 
 // sendTo sends a request for /n/{id}/… to that node only. path is the escaped rest of the URL.
-func (f *Front) sendTo(req *http.Request, id, path string) (*http.Response, error) {
+func (f *Balancer) sendTo(req *http.Request, id, path string) (*http.Response, error) {
 	n := f.node(id)
 	if n == nil {
 		return nil, errUnknownNode

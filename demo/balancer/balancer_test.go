@@ -1,4 +1,4 @@
-package front
+package balancer
 
 import (
 	"bufio"
@@ -76,7 +76,7 @@ func hangUp(w http.ResponseWriter, _ *http.Request) {
 	}
 }
 
-func newFront(t *testing.T, cfg Config, backends ...*backend) *httptest.Server {
+func newBalancer(t *testing.T, cfg Config, backends ...*backend) *httptest.Server {
 	t.Helper()
 	for i, b := range backends {
 		u, err := url.Parse(b.URL)
@@ -148,7 +148,7 @@ func TestOnlyReadsAndKeyedCheckInsAreRetried(t *testing.T) {
 		} {
 			t.Run(tc.name+"/"+failure, func(t *testing.T) {
 				a, b := newBackend(t, "a"), newBackend(t, "b")
-				front := newFront(t, Config{}, a, b)
+				server := newBalancer(t, Config{}, a, b)
 				// The node that receives the request first fails it.
 				var first atomic.Bool
 				respond := func(w http.ResponseWriter, r *http.Request) {
@@ -164,7 +164,7 @@ func TestOnlyReadsAndKeyedCheckInsAreRetried(t *testing.T) {
 				if tc.method == "POST" {
 					body = `{"type":"in","latitude":-6.2}`
 				}
-				resp := send(t, tc.method, front.URL+tc.path, tc.key, body)
+				resp := send(t, tc.method, server.URL+tc.path, tc.key, body)
 				tries := append(a.got(), b.got()...)
 				if !tc.retried {
 					want := map[string]int{"503": 503, "502": 502, "hang-up": 502}[failure]
@@ -195,8 +195,8 @@ func TestTheLastResponseIsReturnedWhenAllNodesFail(t *testing.T) {
 	}
 	a.set(busy)
 	b.set(busy)
-	front := newFront(t, Config{}, a, b)
-	resp := send(t, "POST", front.URL+"/api/v1/checkins", "k", "{}")
+	server := newBalancer(t, Config{}, a, b)
+	resp := send(t, "POST", server.URL+"/api/v1/checkins", "k", "{}")
 	if resp.StatusCode != 503 || resp.Header.Get("Retry-After") != "2" || resp.Text != "no leader" {
 		t.Fatalf("got %d %q %q", resp.StatusCode, resp.Header.Get("Retry-After"), resp.Text)
 	}
@@ -206,9 +206,9 @@ func TestLargeBodyIsSentToOneNodeOnly(t *testing.T) {
 	a, b := newBackend(t, "a"), newBackend(t, "b")
 	a.set(status(503))
 	b.set(status(503))
-	front := newFront(t, Config{}, a, b)
+	server := newBalancer(t, Config{}, a, b)
 	body := strings.Repeat("x", maxBody+1000)
-	if resp := send(t, "POST", front.URL+"/api/v1/checkins", "k", body); resp.StatusCode != 503 {
+	if resp := send(t, "POST", server.URL+"/api/v1/checkins", "k", body); resp.StatusCode != 503 {
 		t.Fatalf("status %d", resp.StatusCode)
 	}
 	if got := append(a.got(), b.got()...); len(got) != 1 || got[0] != body {
@@ -218,9 +218,9 @@ func TestLargeBodyIsSentToOneNodeOnly(t *testing.T) {
 
 func TestRequestsAreDistributedInTurn(t *testing.T) {
 	a, b, c := newBackend(t, "a"), newBackend(t, "b"), newBackend(t, "c")
-	front := newFront(t, Config{}, a, b, c)
+	server := newBalancer(t, Config{}, a, b, c)
 	for range 9 {
-		send(t, "GET", front.URL+"/", "", "")
+		send(t, "GET", server.URL+"/", "", "")
 	}
 	for _, n := range []*backend{a, b, c} {
 		if len(n.got()) != 3 {
@@ -231,7 +231,7 @@ func TestRequestsAreDistributedInTurn(t *testing.T) {
 
 func TestDeadNodeIsSkippedAndComesBack(t *testing.T) {
 	a, b := newBackend(t, "a"), newBackend(t, "b")
-	front := newFront(t, Config{ProbeEvery: time.Millisecond}, a, b)
+	server := newBalancer(t, Config{ProbeEvery: time.Millisecond}, a, b)
 	var down atomic.Bool
 	down.Store(true)
 	a.set(func(w http.ResponseWriter, r *http.Request) {
@@ -240,7 +240,7 @@ func TestDeadNodeIsSkippedAndComesBack(t *testing.T) {
 		}
 	})
 	for range 10 {
-		if resp := send(t, "GET", front.URL+"/", "", ""); resp.Header.Get("X-Hadir-Node") != "b" {
+		if resp := send(t, "GET", server.URL+"/", "", ""); resp.Header.Get("X-Hadir-Node") != "b" {
 			t.Fatalf("response from %q", resp.Header.Get("X-Hadir-Node"))
 		}
 	}
@@ -249,12 +249,12 @@ func TestDeadNodeIsSkippedAndComesBack(t *testing.T) {
 	}
 	// A node that is down receives no requests without retry either.
 	for range 4 {
-		if resp := send(t, "POST", front.URL+"/api/v1/session", "", "{}"); resp.StatusCode != 200 {
+		if resp := send(t, "POST", server.URL+"/api/v1/session", "", "{}"); resp.StatusCode != 200 {
 			t.Fatalf("status %d", resp.StatusCode)
 		}
 	}
 	down.Store(false)
-	eventually(t, func() bool { return send(t, "GET", front.URL+"/", "", "").Header.Get("X-Hadir-Node") == "a" })
+	eventually(t, func() bool { return send(t, "GET", server.URL+"/", "", "").Header.Get("X-Hadir-Node") == "a" })
 }
 
 func TestAFrozenNodeDelaysOneRequestOnly(t *testing.T) {
@@ -267,9 +267,9 @@ func TestAFrozenNodeDelaysOneRequestOnly(t *testing.T) {
 		case <-r.Context().Done():
 		}
 	})
-	front := newFront(t, Config{RetryTimeout: 50 * time.Millisecond}, a, b)
+	server := newBalancer(t, Config{RetryTimeout: 50 * time.Millisecond}, a, b)
 	for range 4 {
-		if resp := send(t, "POST", front.URL+"/api/v1/checkins", "k", "{}"); resp.Header.Get("X-Hadir-Node") != "b" {
+		if resp := send(t, "POST", server.URL+"/api/v1/checkins", "k", "{}"); resp.Header.Get("X-Hadir-Node") != "b" {
 			t.Fatalf("response from %q", resp.Header.Get("X-Hadir-Node"))
 		}
 	}
@@ -280,11 +280,11 @@ func TestAFrozenNodeDelaysOneRequestOnly(t *testing.T) {
 
 func TestAllNodesDownIsABadGateway(t *testing.T) {
 	a, b := newBackend(t, "a"), newBackend(t, "b")
-	front := newFront(t, Config{}, a, b)
+	server := newBalancer(t, Config{}, a, b)
 	a.Close()
 	b.Close()
 	for range 2 {
-		resp := send(t, "GET", front.URL+"/", "", "")
+		resp := send(t, "GET", server.URL+"/", "", "")
 		if resp.StatusCode != 502 || resp.Header.Get("Content-Type") != "application/problem+json" || !strings.Contains(resp.Text, `"code":"no_node"`) {
 			t.Fatalf("got %d %s", resp.StatusCode, resp.Text)
 		}
@@ -294,15 +294,15 @@ func TestAllNodesDownIsABadGateway(t *testing.T) {
 func TestANodeIsReachedByName(t *testing.T) {
 	a, b := newBackend(t, "a"), newBackend(t, "b")
 	b.set(status(503))
-	front := newFront(t, Config{}, a, b)
-	resp := send(t, "GET", front.URL+"/n/n2/api/v1/x%2Fy?z=1", "", "")
+	server := newBalancer(t, Config{}, a, b)
+	resp := send(t, "GET", server.URL+"/n/n2/api/v1/x%2Fy?z=1", "", "")
 	if resp.StatusCode != 503 || resp.Header.Get("X-Hadir-Node") != "b" || len(a.got()) != 0 {
 		t.Fatalf("got %d from %q", resp.StatusCode, resp.Header.Get("X-Hadir-Node"))
 	}
 	if b.paths[0] != "/api/v1/x%2Fy" {
 		t.Fatalf("path %q", b.paths[0])
 	}
-	if resp := send(t, "GET", front.URL+"/n/n9/healthz", "", ""); resp.StatusCode != 404 {
+	if resp := send(t, "GET", server.URL+"/n/n9/healthz", "", ""); resp.StatusCode != 404 {
 		t.Fatalf("unknown node: %d", resp.StatusCode)
 	}
 }
@@ -312,8 +312,8 @@ func TestForwardedHeadersAreReplaced(t *testing.T) {
 	var got http.Header
 	var host string
 	a.set(func(_ http.ResponseWriter, r *http.Request) { got, host = r.Header.Clone(), r.Host })
-	front := newFront(t, Config{}, a)
-	req, _ := http.NewRequest("GET", front.URL+"/", nil)
+	server := newBalancer(t, Config{}, a)
+	req, _ := http.NewRequest("GET", server.URL+"/", nil)
 	req.Header.Set("X-Forwarded-For", "203.0.113.9") // forged
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
@@ -323,7 +323,7 @@ func TestForwardedHeadersAreReplaced(t *testing.T) {
 	if x := got.Get("X-Forwarded-For"); x != "127.0.0.1" {
 		t.Errorf("X-Forwarded-For %q", x)
 	}
-	if want := strings.TrimPrefix(front.URL, "http://"); host != want {
+	if want := strings.TrimPrefix(server.URL, "http://"); host != want {
 		t.Errorf("host %q, want %q", host, want)
 	}
 }
@@ -340,8 +340,8 @@ func TestConnectionUpgradesAreForwarded(t *testing.T) {
 		line, _ := rw.ReadString('\n')
 		fmt.Fprint(conn, "got "+line)
 	})
-	front := newFront(t, Config{}, a)
-	conn, err := net.Dial("tcp", strings.TrimPrefix(front.URL, "http://"))
+	server := newBalancer(t, Config{}, a)
+	conn, err := net.Dial("tcp", strings.TrimPrefix(server.URL, "http://"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -371,8 +371,8 @@ func eventually(t *testing.T, ok func() bool) {
 
 func TestFrozenNodeIsLeftOutAtOnce(t *testing.T) {
 	a, b := newBackend(t, "n1"), newBackend(t, "n2")
-	s := newFront(t, Config{RetryTimeout: time.Hour}, a, b)
-	f, ok := s.Config.Handler.(*Front)
+	s := newBalancer(t, Config{RetryTimeout: time.Hour}, a, b)
+	f, ok := s.Config.Handler.(*Balancer)
 	if !ok {
 		t.Fatal("no front")
 	}
@@ -410,7 +410,7 @@ func TestFrozenNodeIsLeftOutAtOnce(t *testing.T) {
 }
 
 func TestRepeatedCheckInWithoutAKeyReachesAnotherNode(t *testing.T) {
-	s := newFront(t, Config{}, newBackend(t, "n1"), newBackend(t, "n2"))
+	s := newBalancer(t, Config{}, newBackend(t, "n1"), newBackend(t, "n2"))
 	checkIn := func() string {
 		send(t, "POST", s.URL+checkInsPath, "morning", "{}")
 		w := httptest.NewRecorder()
@@ -425,16 +425,16 @@ func TestRepeatedCheckInWithoutAKeyReachesAnotherNode(t *testing.T) {
 func TestCheckInsOfBrowsersAreSpreadEvenlyBesideOtherRequests(t *testing.T) {
 	withoutSecond := map[string]int{"n1": 15, "n3": 15}
 	for name, c := range map[string]struct {
-		fault func(*Front)
+		fault func(*Balancer)
 		want  map[string]int
 	}{
-		"all up":  {func(*Front) {}, map[string]int{"n1": 10, "n2": 10, "n3": 10}},
-		"down":    {func(f *Front) { f.nodes[1].down.Store(true) }, withoutSecond},
-		"frozen":  {func(f *Front) { f.SetFrozen("n2", true) }, withoutSecond},
-		"cut off": {func(f *Front) { f.SetCutOff("n2", true) }, withoutSecond},
+		"all up":  {func(*Balancer) {}, map[string]int{"n1": 10, "n2": 10, "n3": 10}},
+		"down":    {func(f *Balancer) { f.nodes[1].down.Store(true) }, withoutSecond},
+		"frozen":  {func(f *Balancer) { f.SetFrozen("n2", true) }, withoutSecond},
+		"cut off": {func(f *Balancer) { f.SetCutOff("n2", true) }, withoutSecond},
 	} {
-		s := newFront(t, Config{}, newBackend(t, "n1"), newBackend(t, "n2"), newBackend(t, "n3"))
-		c.fault(s.Config.Handler.(*Front))
+		s := newBalancer(t, Config{}, newBackend(t, "n1"), newBackend(t, "n2"), newBackend(t, "n3"))
+		c.fault(s.Config.Handler.(*Balancer))
 		got := map[string]int{}
 		for range 30 {
 			// With a shared rotation, these would give every check-in to the same node.
@@ -453,8 +453,8 @@ func TestCheckInsOfBrowsersAreSpreadEvenlyBesideOtherRequests(t *testing.T) {
 }
 
 func TestAddedNodeTakesTurnsOnlyWhileItIsServing(t *testing.T) {
-	s := newFront(t, Config{}, newBackend(t, "n1"))
-	f := s.Config.Handler.(*Front)
+	s := newBalancer(t, Config{}, newBackend(t, "n1"))
+	f := s.Config.Handler.(*Balancer)
 	added, err := url.Parse(newBackend(t, "n2").URL)
 	if err != nil {
 		t.Fatal(err)
@@ -485,7 +485,7 @@ func TestAddedNodeTakesTurnsOnlyWhileItIsServing(t *testing.T) {
 }
 
 func TestCheckInPageOfARemovedNodeLeadsToAnyNode(t *testing.T) {
-	f := newFront(t, Config{}, newBackend(t, "n1")).Config.Handler
+	f := newBalancer(t, Config{}, newBackend(t, "n1")).Config.Handler
 	for _, method := range []string{http.MethodGet, http.MethodPost} {
 		w := httptest.NewRecorder()
 		f.ServeHTTP(w, httptest.NewRequest(method, "/n/removed/check-in?lang=en", nil))
