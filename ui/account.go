@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// AccountPage contains the password form and the user's sessions.
+// AccountPage contains the password form and the user's sign-ins.
 type AccountPage struct {
 	Inputs
 	Person Person

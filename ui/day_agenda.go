@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// Agenda is a teacher's home page. It begins with her open tasks. A session is a part of a day with its own attendance.
-// In a school with a gate, pupils check in there; otherwise only the teachers' roll calls show who has come.
+// Agenda is a teacher's home page. It begins with her open tasks. In a school with a gate, pupils check in there;
+// otherwise only the teachers' roll calls show who has come.
 type Agenda struct {
 	Inputs
 

@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// Class is the page on which a teacher follows where the members of a group are today. A session is a part of a day
-// with its own attendance, and a stand-in is a teacher who replaces the homeroom teacher. In a school without a gate,
-// pupils do not check in, and only the roll call shows who has come.
+// Class is the page on which a teacher follows where the members of a group are today. A stand-in is a teacher who
+// replaces the homeroom teacher. In a school without a gate, pupils do not check in, and only the roll call shows who
+// has come.
 type Class struct {
 	Inputs
 	Live

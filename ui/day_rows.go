@@ -5,8 +5,7 @@ import (
 	"time"
 )
 
-// Subject identifies the person and the session that the buttons of a row act on. A session is a part of a school day,
-// such as the morning.
+// Subject identifies the person and the session that the buttons of a row act on.
 type Subject struct {
 	User uint64
 	// Date is the day, such as 2026-11-23.

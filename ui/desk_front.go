@@ -3,7 +3,7 @@ package ui
 import "time"
 
 // FrontDesk is the page of the teacher on front desk duty, who follows up on today's late and missing pupils of the
-// whole school. A session is a part of the school day, such as the morning.
+// whole school.
 type FrontDesk struct {
 	// Inputs contains the forms that change today's hours.
 	Inputs

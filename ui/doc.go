@@ -12,8 +12,8 @@
 //
 // # Words in the view models
 //
-//   - An attendance code is a person's result for a session, such as present, late or sick; see [Code]. A session is
-//     the part of a day for which a code is given. Most schools have one session a day.
+//   - An attendance code is a person's result for a session, such as present, late or sick; see [Code]. Most schools
+//     have one session a day.
 //   - In a roll call, a teacher marks who is present. A school "with a gate" also records arrivals with cards, kiosks
 //     or attendance machines.
 //   - A note is an entry about leave or sickness; see [Note].

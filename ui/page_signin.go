@@ -5,7 +5,7 @@ type SignIn struct {
 	Login     string
 	Error     string // key of the error text; "" for none
 	Next      string // URL of the page that follows; "" for the user's first page
-	IsUnsaved bool   // a form was sent without a session
+	IsUnsaved bool   // a form was sent without a sign-in
 	Accounts  []Account
 
 	OfferedLogin string // the login name in the page's URL

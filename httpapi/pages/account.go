@@ -13,7 +13,7 @@ import (
 )
 
 // This file contains the page on which users manage their own account: they change their password or nickname, and see
-// and end their login sessions.
+// and end their sign-ins.
 
 // accountRoutes returns the routes of the user's own account. Its forms contain no idempotency key: they are safe to
 // repeat, and a second attempt may send a different password.

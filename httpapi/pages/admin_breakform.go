@@ -9,8 +9,8 @@ import (
 )
 
 // All forms for weekly hours use the same fields for a break. break_start and break_end set the usual break, which
-// applies on every day whose sessions contain it. A session is a continuous part of the school day, such as 07:00 to
-// 13:00. A suffix sets a different break for one weekday: break_start.4 and break_end.4 are for Friday.
+// applies on every day whose sessions contain it. A suffix sets a different break for one weekday: break_start.4 and
+// break_end.4 are for Friday.
 const (
 	breakStart = "break_start"
 	breakEnd   = "break_end"

@@ -16,8 +16,7 @@ import (
 )
 
 // This file contains the form for the school's weekly hours. Each change adds a version that applies from a given day,
-// so earlier days keep their hours. A session is a continuous part of a school day, such as 07:00 to 13:00. Its cut-off
-// is the time from which a missing person counts as absent.
+// so earlier days keep their hours. Its cut-off is the time from which a missing person counts as absent.
 
 func (s *Site) scheduleRoutes() []auth.Route {
 	p := newPage(s, "admin", readSchedule)

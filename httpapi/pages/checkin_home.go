@@ -21,8 +21,8 @@ import (
 )
 
 // This file contains the check-in page, on which users check in or out and see their own attendance today. A record is
-// an accepted check-in. A session is a continuous part of the school day, and the running session is the one that
-// applies now. A "mark" is a person's result for a session, with an attendance code such as present or late.
+// an accepted check-in. The running session is the one that applies now. A "mark" is a person's result for a session,
+// with an attendance code such as present or late.
 
 func (s *Site) homeRoutes() []auth.Route {
 	self, result := access.SignedIn.About(access.Self), newPage[ui.Result](s, "home", nil)

@@ -45,8 +45,8 @@ func (s *Site) firstPage(r *auth.Request) error {
 		return s.signInPage().show(r)
 	}
 
-	// Extend the login session only while this node's data is complete. Otherwise the wait for the leader would only
-	// delay the page.
+	// Extend the sign-in only while this node's data is complete. Otherwise the wait for the leader would only delay
+	// the page.
 	if s.Incomplete() == 0 {
 		if err := s.Auth.Extend(r); err != nil {
 			s.Log.Info("cannot extend a session", "request", r.ID, "error", err)

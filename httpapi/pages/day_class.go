@@ -16,9 +16,8 @@ import (
 )
 
 // This file contains the class page, on which a teacher sees where each pupil is, and acts on it. A roll
-// (register.Roll) is a group with each member's attendance in the current session, which is a block of school hours
-// such as 07:00 to 13:00. A school with a gate records arrivals at its entrance; other schools rely on the teacher's
-// roll call.
+// (register.Roll) is a group with each member's attendance in the current session. A school with a gate records
+// arrivals at its entrance; other schools rely on the teacher's roll call.
 
 func (s *Site) classRoutes() []auth.Route {
 	p := newPage(s, "dashboard", s.readClass, "show")

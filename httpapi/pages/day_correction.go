@@ -15,10 +15,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// A correction overrides a person's arrival, departure or attendance code in one session (a block of school hours), or
-// discards check-ins. The form shows the stored corrections, and repeats them in hidden fields such as was_in. Only the
-// fields that differ from those are saved. So if one teacher corrects the arrival while another has the form open to
-// correct the departure, both changes take effect.
+// A correction overrides a person's arrival, departure or attendance code in one session, or discards check-ins. The
+// form shows the stored corrections, and repeats them in hidden fields such as was_in. Only the fields that differ from
+// those are saved. So if one teacher corrects the arrival while another has the form open to correct the departure,
+// both changes take effect.
 
 // fixForms returns a form for each session that the caller may correct. sent contains the values of a refused form.
 // Staff times count on a timesheet, so they can be corrected even on a day without an attendance code.

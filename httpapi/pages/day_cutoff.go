@@ -10,9 +10,9 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 )
 
-// A session is a block of school hours. Its cut-off (the field absent_from) is the time from which a missing person
-// counts as absent. If the user moves the start from 07:00 to 08:30 and leaves the cut-off at 08:00, the cut-off should
-// move to 09:30. JavaScript does that while the user types. This file does it for browsers without JavaScript.
+// Its cut-off (the field absent_from) is the time from which a missing person counts as absent. If the user moves the
+// start from 07:00 to 08:30 and leaves the cut-off at 08:00, the cut-off should move to 09:30. JavaScript does that
+// while the user types. This file does it for browsers without JavaScript.
 
 // In a form for hours, each session has these fields besides start, tolerance, absent_from and end.
 const (

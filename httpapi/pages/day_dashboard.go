@@ -14,8 +14,8 @@ import (
 )
 
 // This file contains the dashboard: today's attendance of the whole school, with the caller's open tasks. A roll
-// (register.Roll) is a group with each member's attendance in the current session, which is a block of school hours. A
-// duty, such as a shift at the front desk, lets a teacher see the whole school for a limited time.
+// (register.Roll) is a group with each member's attendance in the current session. A duty, such as a shift at the front
+// desk, lets a teacher see the whole school for a limited time.
 
 func (s *Site) dashboardRoutes() []auth.Route {
 	p, lists := newPage(s, "dashboard", s.readDashboard, "duty"), access.Staff.About(access.People)

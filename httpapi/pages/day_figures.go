@@ -16,9 +16,9 @@ import (
 
 // This file counts today's attendance for the overviews. All of them use these functions, so that their numbers agree.
 //
-// A roll (register.Roll) is a group with each member's mark: the attendance code and times in the current session,
-// which is a block of school hours. A session "opens" some time before its start, when arrivals begin to count. A
-// school with a gate records arrivals at its entrance. A school without a gate relies on roll calls.
+// A roll (register.Roll) is a group with each member's mark: the attendance code and times in the current session. A
+// session "opens" some time before its start, when arrivals begin to count. A school with a gate records arrivals at
+// its entrance. A school without a gate relies on roll calls.
 
 // everyone yields each member of the lists once, with the first group that contains the member.
 func everyone(rolls []register.Roll) iter.Seq2[*register.Member, *attendance.Group] {

@@ -18,8 +18,8 @@ import (
 )
 
 // This file reads one person's attendance on one day, for the page /people/ID/days/DATE and its printed slips. A day
-// has one or two sessions, which are blocks of school hours. A mark is the attendance code of one session, with its
-// times. A note is a stored leave or a request for leave.
+// has one or two sessions. A mark is the attendance code of one session, with its times. A note is a stored leave or a
+// request for leave.
 
 // daySlipRoutes returns the routes of the late slip and of the permit to leave.
 func (s *Site) daySlipRoutes() []auth.Route {

@@ -21,8 +21,8 @@ import (
 )
 
 // This file builds a pupil's row in the staff's lists, and handles the row's buttons, such as "sick" or "check in". A
-// session is a block of school hours. A note is a stored leave, a request for leave, or the reason for being late. It
-// is one kind of fact, which is any entered input to attendance. A fact's seq is the number of its last event.
+// note is a stored leave, a request for leave, or the reason for being late. It is one kind of fact, which is any
+// entered input to attendance. A fact's seq is the number of its last event.
 
 // rows builds the rows of the lists of pupils that staff see, such as the front desk's. It is valid only within the
 // read transaction tx.

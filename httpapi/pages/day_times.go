@@ -12,9 +12,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file converts dates and school hours between their stored form, the views and form fields. A session
-// (attendance.Hours) is one block of school hours. For example, it starts at 07:00, tolerates 10 minutes of lateness,
-// counts a missing person as absent from 08:00, and ends at 13:00.
+// This file converts dates and school hours between their stored form, the views and form fields. For example, it
+// starts at 07:00, tolerates 10 minutes of lateness, counts a missing person as absent from 08:00, and ends at 13:00.
 
 // wallTime returns a minute of the day as a time whose date has no meaning.
 func wallTime(m attendance.Minute) time.Time { return time.Time{}.Add(time.Duration(m) * time.Minute) }

@@ -17,8 +17,8 @@ import (
 )
 
 // This file lets staff change today's hours at short notice, for example to end school at 10:00 because of a flood. The
-// change is stored as a calendar entry (attendance.SpecialDay) for one day. A session is a block of school hours, and
-// the site is the school as a whole. The front desk is the teacher on duty who receives late pupils.
+// change is stored as a calendar entry (attendance.SpecialDay) for one day. The site is the school as a whole. The
+// front desk is the teacher on duty who receives late pupils.
 
 // todaysHoursRoutes are the forms that change today's hours or close the school for today. The front desk's page
 // contains them. They also have a page of their own, for the principal and for errors.

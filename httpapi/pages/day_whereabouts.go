@@ -7,8 +7,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file converts the answer to "where is she now?" for the pages; see [register.Member.Where]. A session is a block
-// of school hours.
+// This file converts the answer to "where is she now?" for the pages; see [register.Member.Where].
 
 // where returns a member's whereabouts, including a check-in that waits on this node.
 func (b rows) where(m register.Member) attendance.Presence { return m.Where(b.queued[m.ID]) }

@@ -11,8 +11,7 @@ import (
 )
 
 // This file builds the contact button in a missing pupil's row. The button lists the guardians' numbers, and opens a
-// chat with a prepared question. A member is a person with their attendance in the current session, which is a block of
-// school hours.
+// chat with a prepared question. A member is a person with their attendance in the current session.
 
 // maxContacts is the number of missing pupils above which the contact buttons of a page omit the numbers and the text.
 // The limit matters before school starts, when every pupil is missing.

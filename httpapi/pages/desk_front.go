@@ -17,8 +17,8 @@ import (
 // This file contains the page of the front desk: the teacher on duty who receives late pupils, and follows up on
 // absences in the whole school. It also contains the evacuation list, which shows who is in the building.
 //
-// A roll (register.Roll) is a group with each member's attendance in the current session, which is a block of school
-// hours. A school with a gate records arrivals at its entrance.
+// A roll (register.Roll) is a group with each member's attendance in the current session. A school with a gate records
+// arrivals at its entrance.
 
 func (s *Site) deskRoutes() []auth.Route {
 	p, inside := newPage(s, "desk", s.readFrontDesk, "q"), newPage(s, "desk", s.readInside)

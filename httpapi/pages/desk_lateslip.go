@@ -15,8 +15,7 @@ import (
 
 // A late slip is the paper with which the front desk sends a late pupil to class. This file contains the form that
 // records the arrival and its reason, and the slip to print. The front desk is the teacher on duty at the entrance. The
-// reason is stored as a note, like leave. A session is a block of school hours, and the running session is the one that
-// counts now.
+// reason is stored as a note, like leave. The running session is the one that counts now.
 
 // mayArrive reports whether a member is a missing pupil whom the caller may check in.
 func (b rows) mayArrive(m register.Member) bool {

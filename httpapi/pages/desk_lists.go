@@ -16,7 +16,7 @@ import (
 
 // This file sorts people into the lists of the front desk, the teacher on duty who follows up on absences: late,
 // absent, on leave, and so on. A note is a stored leave or a request for leave. A batch is a set of notes that were
-// entered together, as for a class trip, and is shown as one row. A session is a block of school hours.
+// entered together, as for a class trip, and is shown as one row.
 
 // maxDeskRows limits each list on the front desk's page. The desk's report has no limit.
 const maxDeskRows = 30

@@ -14,7 +14,7 @@ import (
 )
 
 // This file contains the wall display: a public screen that shows today's attendance by class, without names. A banner
-// announces the start and the end of a session, which is a block of school hours.
+// announces the start and the end of a session.
 
 func (s *Site) wallRoutes() []auth.Route {
 	p, browsers := newPage(s, "", s.readWall), access.Browsers.And(access.Display)

@@ -91,8 +91,8 @@ func offerLeaveDays(tx *access.Scope, days register.LeaveDays, sheet *ui.LeaveSh
 		sheet.Values.Set("when", ui.OtherDates)
 	}
 
-	// For each kind of leave, list the sessions (blocks of school hours) that the person has attended, but whose
-	// attendance code the leave would replace, so that the sheet can warn about them.
+	// For each kind of leave, list the sessions that the person has attended, but whose attendance code the leave would
+	// replace, so that the sheet can warn about them.
 	sheet.Overruled = make(map[string][]ui.OverruledSession)
 	for _, kind := range sheet.Kinds {
 		for _, s := range days.Overruled(parseLeaveKind(kind)) {

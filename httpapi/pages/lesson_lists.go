@@ -52,8 +52,7 @@ func readSkipped(tx *access.Scope, user uint64, days attendance.DayRange) ([]ui.
 	return pupilLessons(tx, skipped)
 }
 
-// readLessons returns the lessons of a pupil's day, and flags each session (block of school hours) in which the pupil
-// has skipped a lesson.
+// readLessons returns the lessons of a pupil's day, and flags each session in which the pupil has skipped a lesson.
 func (p *personDay) readLessons(tx *access.Scope) ([]lessons.Marked, error) {
 	if !tx.HasLessons() || p.user.Role != attendance.Student {
 		return nil, nil

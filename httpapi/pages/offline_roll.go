@@ -45,8 +45,8 @@ type keptPupilJSON struct {
 	Hue      int    `json:"hue"`
 }
 
-// keptRollJSON is an upcoming roll call of one class in one session, which is a block of school hours. Opens is the
-// time from which arrivals count, and Ends is the end of the session. Until is midnight, or Ends if that is later.
+// keptRollJSON is an upcoming roll call of one class in one session. Opens is the time from which arrivals count, and
+// Ends is the end of the session. Until is midnight, or Ends if that is later.
 type keptRollJSON struct {
 	URL     string            `json:"url"`
 	Group   string            `json:"group"`

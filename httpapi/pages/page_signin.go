@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file signs users in and out. If a session ends while a form is open, a dialog lets the same user sign in again
+// This file signs users in and out. If a sign-in ends while a form is open, a dialog lets the same user sign in again
 // without losing the input.
 
 func (s *Site) signInRoutes() []auth.Route {
@@ -29,7 +29,7 @@ func (s *Site) signInPage() page[ui.SignIn] {
 	return newPage(s, "home", s.readSignIn, "login", "unsaved")
 }
 
-// signInURL returns the URL of the sign-in page for a request without a session. Signing in then leads to the requested
+// signInURL returns the URL of the sign-in page for a request without a sign-in. Signing in then leads to the requested
 // page, or to the page from which the form was sent.
 func (s *Site) signInURL(r *auth.Request) string {
 	if r.HTTP.Method == http.MethodPost {
@@ -86,7 +86,7 @@ var signInErrors = map[problem.Code]string{
 	problem.CodeOverloaded: "error.busy", problem.CodeNotReady: "error.not_ready",
 }
 
-// signIn starts a session. The dialog of checkSession also sends the field user_id. Only that user may then sign in,
+// signIn signs the user in. The dialog of checkSession also sends the field user_id. Only that user may then sign in,
 // and success is reported with status 204 instead of a redirect.
 func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
 	onlyUser, err := in.number("user_id", 63)
@@ -126,7 +126,7 @@ func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
 }
 
 // signOut signs the browser out. Another server than the browser's own cannot delete the cookie, so it succeeds only
-// once the cluster has ended the session.
+// once the cluster has ended the sign-in.
 func (s *Site) signOut(r *auth.Request) error {
 	if !r.IsFailover() {
 		s.Auth.SignOutBrowser(r)

@@ -20,7 +20,7 @@ import (
 // The recap is the attendance report of a month or a semester. It has one sheet (a table) per group, with a row per
 // person. Closing a month stores the sheet as a numbered revision, which later changes do not affect. A sheet has three
 // views: the attendance codes of each day of a month (Days), the totals of a period (Totals), and the missed days for
-// report cards (ReportCard). A session is a block of school hours.
+// report cards (ReportCard).
 
 var recapParams = recap.Params(withParts("all", "start", "letters", "sort")...)
 

@@ -20,7 +20,7 @@ import (
 
 // This file serves the Timesheets page. A timesheet lists a staff member's attendance and working hours for each day of
 // a period. A summary has one row of totals per person. A recap is another report, which contains a group's attendance
-// codes (also called letters), such as present or sick. Long reports are printed in parts of at most maxPerPart people.
+// codes, such as present or sick. Long reports are printed in parts of at most maxPerPart people.
 
 func (s *Site) timesheetRoutes() []auth.Route {
 	p := newPage(s, "staff", s.readTimesheets, timesheet.Params(withParts()...)...)

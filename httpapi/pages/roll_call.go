@@ -19,10 +19,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// In a roll call, a teacher records who is present in one session of a group. A session is a part of the school day
-// with its own attendance, such as the morning. The form has a row (a ui.Seat) for each member, prefilled from evidence
-// such as check-ins and leave notes. Other users may change the same data while the form is open, so each row also
-// sends what it showed, and the server can tell which rows the teacher has changed.
+// In a roll call, a teacher records who is present in one session of a group. The form has a row (a ui.Seat) for each
+// member, prefilled from evidence such as check-ins and leave notes. Other users may change the same data while the
+// form is open, so each row also sends what it showed, and the server can tell which rows the teacher has changed.
 //
 // A row is "ticked" if it is marked present. Besides present, late, sick, excused and absent, there are two answers for
 // a member who was seen earlier: Away (not in the room, but the attendance stays) and Never (did not come after all).

@@ -19,10 +19,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// A session is a part of a class's school day, such as the morning. It is untaken if neither the check-ins at a gate
-// nor a teacher's roll call have recorded who was present. This file asks staff to enter such sessions. If no class at
-// all was taken on a day, it asks the administrator a question instead: was there school, or was it a day off? Such
-// tasks on the administrator's start page are called asks.
+// It is untaken if neither the check-ins at a gate nor a teacher's roll call have recorded who was present. This file
+// asks staff to enter such sessions. If no class at all was taken on a day, it asks the administrator a question
+// instead: was there school, or was it a day off? Such tasks on the administrator's start page are called asks.
 
 func (s *Site) untakenRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readUntakenDays, "before")
@@ -289,7 +288,7 @@ func readRecentUntakenStaff(r *request, page string) (open []ui.Untaken, err err
 func readUntakenStaff(tx *access.Scope, report timesheet.Report, departments []attendance.Group) ([]ui.Untaken, error) {
 	var open []untaken.Session
 	for _, g := range departments {
-		// Collect the sessions in which a member of the department has an unknown attendance code (letter).
+		// Collect the sessions in which a member of the department has an unknown attendance code.
 		var unknown recap.NotTaken
 		for _, s := range report.Sheets {
 			for _, d := range s.Days {

@@ -18,13 +18,13 @@ func passwordForm(current, next, repeated string) string {
 	return url.Values{"current_password": {current}, "password": {next}, "repeated_password": {repeated}}.Encode()
 }
 
-// isValid reports whether a token is that of a session.
+// isValid reports whether a token is that of a sign-in.
 func (w *world) isValid(token any) bool {
 	w.t.Helper()
 	return w.do(0, "GET", "/api/v1/session", "", "Authorization", fmt.Sprint("Bearer ", token)).StatusCode == http.StatusOK
 }
 
-// awaitSignIns waits until an administrator sees n sessions of Ani, and returns them.
+// awaitSignIns waits until an administrator sees n sign-ins of Ani, and returns them.
 func (w *world) awaitSignIns(t *testing.T, n int) (items []any) {
 	t.Helper()
 	await(t, fmt.Sprint(n, " sessions"), func() bool {
@@ -98,7 +98,7 @@ func TestSignInsOfOneUserCannotFillTheLog(t *testing.T) {
 		w.want(w.signIn(emails[budiID], testPassword), http.StatusOK, "")
 	}
 	w.tokenOf(aniID)
-	w.awaitSignIns(t, 1) // the session queue keeps its order
+	w.awaitSignIns(t, 1) // the sign-in queue keeps its order
 	if n := w.node.proposals(); n != 1+20+1 {
 		t.Errorf("%d proposals", n)
 	}

@@ -49,7 +49,7 @@ var revocations = map[string]revocation{
 	"one session": {endOfSignIn, http.StatusUnauthorized},
 }
 
-// endOfSignIn returns the command that ends the administrator's session.
+// endOfSignIn returns the command that ends the administrator's sign-in.
 func endOfSignIn(w *world) attendance.Body {
 	var list struct{ Items []struct{ ID string } }
 	end := attendance.EndSignIn{UserID: adminID, Expires: attendance.MaxMillis}

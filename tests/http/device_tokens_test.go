@@ -148,7 +148,7 @@ func TestDeviceRoutes(t *testing.T) {
 	if open != 2 {
 		t.Errorf("%d routes are open for a device", open)
 	}
-	// A device token is not valid as a session cookie.
+	// A device token is not valid as a sign-in cookie.
 	secret := strings.TrimPrefix(gate, "Bearer ")
 	for _, header := range [][2]string{
 		{"Cookie", "hadir_session=" + secret}, {"Authorization", "Bearer " + secret[:len(secret)-1]}, {"Authorization", "Bearer " + secret + "A"},

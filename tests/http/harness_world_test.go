@@ -546,7 +546,7 @@ func (w *world) do(user int, method, path, body string, header ...string) reply 
 
 func (w *world) get(user int, path string) reply { w.t.Helper(); return w.do(user, "GET", path, "") }
 
-// tokenOf returns the session token of a user.
+// tokenOf returns the sign-in token of a user.
 func (w *world) tokenOf(user int) string {
 	w.t.Helper()
 	if w.token[user] == "" {
