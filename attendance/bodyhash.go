@@ -22,7 +22,7 @@ func (c Command) BodyHash() BodyHash {
 }
 
 // WithOfflineFlipped returns a check-in with the opposite value of CheckIn.Offline, and any other command unchanged. A
-// client sets that mark when a check-in has waited for long, so the copies of one check-in may differ in it.
+// client sets that flag when a check-in has waited for long, so the copies of one check-in may differ in it.
 func (c Command) WithOfflineFlipped() Command {
 	if b, ok := c.Body.(CheckIn); ok {
 		b.Offline = !b.Offline

@@ -5,8 +5,7 @@ import "github.com/hadir-school/hadir/attendance/invalid"
 // A timesheet must not count the lunch break as work: a teacher who stays from 07:00 to 15:00, with a break from 12:00
 // to 13:00, has worked seven hours. This file finds the break of a day, and deducts it.
 //
-// A session is a block of school hours with one arrival, such as a morning. A stay lasts from an arrival to the next
-// departure.
+// A stay lasts from an arrival to the next departure.
 
 // Break is a part of the day that is deducted from the hours worked. It does not affect attendance codes. The zero
 // value means no break.

@@ -12,8 +12,8 @@ import (
 // at once. If it is delivered at 07:30, it would turn late into present, so it waits for a reviewer.
 //
 // In this file, a record is an accepted check-in, and a [Sighting] is a record or a claim, reduced to what the rules
-// need. A session is a block of school hours with one arrival, such as a morning. A judge computes one person's result
-// ([Mark]) for each session of a day, from the check-ins of the days j.reach.
+// need. An evaluator computes one person's result ([Mark]) for each session of a day, from the check-ins of the days
+// j.reach.
 type Claim struct {
 	Seq       uint64 // seq of the claim's event
 	Kind      Kind

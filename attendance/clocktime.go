@@ -9,8 +9,7 @@ import (
 // People type a time as a clock shows it, from 00:00 to 23:59. A Minute continues past midnight: 06:00 on the next
 // morning is 30:00. The functions of this file parse a typed time, and decide which of the two days it means.
 //
-// A session is a block of school hours with one arrival, such as a morning. It opens for arrivals at Start + Opens,
-// where Opens is negative or 0, and closes for departures at End + Closes.
+// It opens for arrivals at Start + Opens, where Opens is negative or 0, and closes for departures at End + Closes.
 
 // typedTime matches the hour and the minute of a typed time. A phone's number pad may have a comma and no colon.
 var typedTime = regexp.MustCompile(`^(\d\d?)[:.,]?(\d\d)$`)

@@ -63,7 +63,7 @@ type Entry struct {
 type Command struct {
 	Principal Principal // who sent the command: a user, a guardian, a device or a node
 	APIToken  uint64    // id of the API token that acts for the user in Principal; 0 for none
-	Sender    Sender    // the login session of the user in Principal; zero for none
+	Sender    Sender    // the sign-in of the user in Principal; zero for none
 	Key       string    // idempotency key, 1 … 64 printable ASCII characters; "" for none
 	Node      string    // the node that received the request
 	Act       ActName   // the act that the command is a part of; zero if the command stands alone

@@ -11,8 +11,7 @@ import (
 // Staff can correct what was recorded, for example with "arrived at 06:55" for a pupil who forgot the card. The
 // check-ins stay unchanged: the [Correction] is stored beside them as a [Fact], and is applied on each read.
 //
-// A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result, such as
-// present or late.
+// Its attendance code is the result, such as present or late.
 
 // Override is the correction of an arrival or a departure. The zero value keeps the recorded time.
 type Override struct {

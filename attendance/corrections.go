@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// Staff may correct one session, a block of school hours such as a morning, several times. For example, they first set
-// the arrival to 06:55, and later the departure to 11:00. This file combines those corrections.
+// Staff may correct one session several times. For example, they first set the arrival to 06:55, and later the
+// departure to 11:00. This file combines those corrections.
 //
 // A partial correction changes only the parts that it sets. A whole correction is an older form, which replaces all
 // earlier whole corrections. NoTime is the corrected time that means "no arrival" or "no departure".

@@ -5,9 +5,8 @@ import "slices"
 // A card reader at a gate has no buttons for "in" and "out". This file infers the direction of a scan from the
 // schedule. exit.go adds the scans of people who leave early.
 //
-// A session is a block of school hours with one arrival, such as a morning. It opens for arrivals some time before its
-// start, and closes for departures some time after its end. A [EvalInput] holds all the data from which one person's
-// attendance is computed.
+// It opens for arrivals some time before its start, and closes for departures some time after its end. A [EvalInput]
+// holds all the data from which one person's attendance is computed.
 
 // dawn is the time of day from which a scan can be an early arrival for the new day, instead of a late departure.
 const dawn Minute = 3 * 60

@@ -56,7 +56,7 @@
 // A teacher's mark is stored as an [Observation]. Lesson attendance, the teacher's forms ([Look]) and the evacuation
 // list ([Presence]) also read observations.
 //
-// Judge evaluates one person at a time. If no teacher has reported an [Absence], the [Turnout] of the class determines
+// Evaluate handles one person at a time. If no teacher has reported an [Absence], the [Turnout] of the class determines
 // whether the person is [Absent] or [Unknown]. In a closed month, the last revision of the closing determines that
 // instead.
 //

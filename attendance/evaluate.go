@@ -4,12 +4,11 @@ import (
 	"slices"
 )
 
-// Attendance is not stored, but computed on each read from check-ins and from what staff have entered. To "judge" is to
-// do that computation for one person and one day. For example, a check-in at 07:20 for school from 07:00 is late.
+// Attendance is not stored, but computed on each read from check-ins and from what staff have entered. For example, a
+// check-in at 07:20 for school from 07:00 is late.
 //
-// A session is a block of school hours with one arrival, such as a morning. Each session gets an attendance code, such
-// as Present or Late, in a [Mark]. A record is an accepted check-in, and a claim is an offline check-in whose time
-// comes from the user's phone. A seq is the sequence number of an event.
+// Each session gets an attendance code, such as Present or Late, in a [Mark]. A record is an accepted check-in, and a
+// claim is an offline check-in whose time comes from the user's phone. A seq is the sequence number of an event.
 
 // EvalInput contains all the data needed to compute one person's attendance codes.
 type EvalInput struct {
@@ -165,7 +164,7 @@ type evaluator struct {
 	first int       // index in near of the first session of the day
 }
 
-// session is one of the sessions around a judge's day, with its corrections.
+// session is one of the sessions around an evaluator's day, with its corrections.
 type session struct {
 	Hours
 	midnight Minute      // start of the session's own day: −DayMinutes, 0 or DayMinutes
@@ -173,7 +172,7 @@ type session struct {
 	fix      Corrections // what staff have corrected in this session
 }
 
-// These methods return the session's times in the judge's minutes. With the usual margins, a session that starts at
+// These methods return the session's times in the evaluator's minutes. With the usual margins, a session that starts at
 // 07:00 and ends at 14:15 opens for arrivals at 05:30, and closes for departures at 18:15.
 func (s *session) starts() Minute { return s.midnight + s.Start }
 func (s *session) opens() Minute  { return s.starts() + s.Opens }
@@ -183,7 +182,7 @@ func (s *session) closes() Minute { return s.ends() + s.Closes }
 // maxNear is the number of sessions in three days.
 const maxNear = 3 * MaxSessions
 
-// newEvaluator returns the judge for a day. near is an empty buffer for the sessions, and may be nil.
+// newEvaluator returns the evaluator for a day. near is an empty buffer for the sessions, and may be nil.
 func newEvaluator(f *EvalInput, day Day, asOf Millis, near []session) evaluator {
 	j := evaluator{EvalInput: f, day: day, asOf: asOf, reach: withNextDay(day.Only())}
 	for d := day - 1; d <= day+1; d++ {
@@ -206,8 +205,8 @@ func newEvaluator(f *EvalInput, day Day, asOf Millis, near []session) evaluator 
 	return j
 }
 
-// newSessionEvaluator returns a judge for a session's day, and the session's index in it. The person must have that
-// session.
+// newSessionEvaluator returns an evaluator for a session's day, and the session's index in it. The person must have
+// that session.
 func newSessionEvaluator(f *EvalInput, s DatedSession) (j evaluator, i int) {
 	j = newEvaluator(f, s.Day, 0, nil)
 	return j, j.first + int(s.Number) - 1

@@ -178,13 +178,13 @@ func (t Tap) WasOffline() bool { return t.Offline || t.OwnTime && t.Claim-t.At >
 // UserChange is a user after the change.
 type UserChange struct{ User User }
 
-// SignInsChange records that all login sessions with a lower epoch have ended.
+// SignInsChange records that all sign-ins with a lower epoch have ended.
 type SignInsChange struct {
 	UserID uint64 // 0 for all users
 	Epoch  uint64
 }
 
-// SignInEnd is the end of one login session.
+// SignInEnd is the end of one sign-in.
 type SignInEnd struct {
 	UserID uint64
 	ID     SignInID

@@ -9,7 +9,7 @@ import "slices"
 // when staff press a button, and takes precedence. The state machine uses the rules of this file, so changing them
 // requires a new command level. The scenario "exits" in tests/compat pins them.
 //
-// A session is a block of school hours, such as a morning. The examples have one from 07:00 to 14:15.
+// The examples have one from 07:00 to 14:15.
 
 // Exit describes the note by which a person has left school.
 type Exit struct {

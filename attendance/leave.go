@@ -12,9 +12,8 @@ import (
 // A rank is a seq: that of the event that entered or changed the note; see [Note.RankAfter]. It can therefore be
 // compared with the seq of a check-in or a correction, to find which was stored first.
 //
-// A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result, such as
-// Sick or Absent. A seq is the sequence number of an event. A judge, j, computes one person's codes for one day, and
-// fix contains the corrections that staff have entered for a session.
+// Its attendance code is the result, such as Sick or Absent. A seq is the sequence number of an event. An evaluator, j,
+// computes one person's codes for one day, and fix contains the corrections that staff have entered for a session.
 
 // interval is the half-open range of minutes [from, until).
 type interval struct{ from, until Minute }

@@ -15,9 +15,8 @@ import (
 // Besides the daily attendance at the gate, a teacher can record each lesson: its subject, its topic, and who was
 // present, late or missing. A lesson is stored as a [Fact].
 //
-// A period is a numbered hour of the timetable. A session is a block of school hours with one arrival, such as a
-// morning. An [Observation] is a teacher's mark about one pupil, and can change the pupil's attendance code, such as
-// late, for the session.
+// A period is a numbered hour of the timetable. An [Observation] is a teacher's mark about one pupil, and can change
+// the pupil's attendance code, such as late, for the session.
 
 // Limits of lessons.
 const (

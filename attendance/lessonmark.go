@@ -8,9 +8,8 @@ import (
 // A teacher only reports that a pupil is missing from a lesson. This file finds out why: the pupil may be sick, absent
 // all day, or at school and skipping the lesson.
 //
-// A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result at the
-// gate, such as Present. A note is an entry for leave, and a correction is a change by staff. A judge, j, computes one
-// person's codes for one day, and j.near[i] is session i.
+// Its attendance code is the result at the gate, such as Present. A note is an entry for leave, and a correction is a
+// change by staff. An evaluator, j, computes one person's codes for one day, and j.near[i] is session i.
 
 // LessonMark is the result for one pupil in one lesson.
 type LessonMark struct {

@@ -19,7 +19,7 @@ const (
 	saltLevel = 2
 	// PeopleLevel adds identifiers and dated memberships.
 	PeopleLevel = 3
-	// AccountsLevel adds stored login sessions and temporary passwords.
+	// AccountsLevel adds stored sign-ins and temporary passwords.
 	AccountsLevel = 4
 	// RetentionLevel adds the erasure of users and the daily [Prune].
 	RetentionLevel = 5
@@ -68,7 +68,7 @@ const (
 	// DoubtLevel sends a check-in with an unreliable time to a review (CheckIn.InDoubt). A time correction leaves
 	// [LostReceipt] unchanged.
 	DoubtLevel = 16
-	// ExtensionLevel allows extending a login session.
+	// ExtensionLevel allows extending a sign-in.
 	ExtensionLevel = 16
 	// ObservationLevel stores each teacher's mark about a person as an [Observation].
 	ObservationLevel = 16

@@ -143,7 +143,7 @@ func (l Link) HasSecret(text string) bool {
 	return l.Secret != "" && hmac.Equal([]byte(l.Secret), []byte(text))
 }
 
-// SignIn returns the session id shared by all devices of the guardian with the given phone number. Changing the secret
+// SignIn returns the sign-in id shared by all devices of the guardian with the given phone number. Changing the secret
 // or the number changes the id, which signs those devices out.
 func (l Link) SignIn(phone PhoneNumber) SignInID {
 	mac := hmac.New(sha256.New, []byte(l.Secret))
@@ -303,7 +303,7 @@ func (l Link) canonLayout4(c codec) Content {
 
 // checkGuardian returns an error unless a guardian's command is about their own child, and is one of these:
 //
-//   - an attempt to open the link, which is the only command that needs no login session
+//   - an attempt to open the link, which is the only command that needs no sign-in
 //   - a change of the guardian's [Choice] of messages
 //   - a request for leave, or its withdrawal
 //   - a photo for such a request; the state machine checks whose request it belongs to

@@ -6,9 +6,9 @@ import "slices"
 // teacher's form has one row per person. What is known at that moment determines which rows are preselected, which rows
 // the button "all present" selects, and what each row stores.
 //
-// A session is a block of school hours with one arrival, such as a morning. An [Observation] is the stored mark about
-// one person, such as "absent at 07:20". A [EvalInput] holds all the data from which one person's attendance is
-// computed. A judge, j, does that computation for one day, and a step is an arrival or a departure.
+// An [Observation] is the stored mark about one person, such as "absent at 07:20". A [EvalInput] holds all the data
+// from which one person's attendance is computed. An evaluator, j, does that computation for one day, and a step is an
+// arrival or a departure.
 type Look struct {
 	Session    DatedSession
 	At         Millis // when the form was saved, but at most the end of the lesson or session

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// This file computes a [Mark]: the result for one person in one session, such as "late by 20 minutes". In this file,
-// "mark" always means that result. The switch in judge.mark is the order of precedence among its four inputs:
+// This file computes a [Mark]: the result for one person in one session, such as "late by 20 minutes". The switch in
+// evaluator.mark is the order of precedence among its four inputs:
 //
 //   - steps are the person's arrivals and departures, in order; see sequence.go. For a step x, x.of is the set of
 //     sessions for which x counts. x.corrected is non-zero if x comes from a correction instead of a check-in.
@@ -18,8 +18,8 @@ import (
 // The examples have a session from 07:00 to 14:15. An arrival is late from 07:11, a person who has not come is absent
 // from 08:00, and the session closes at 18:15, when a check-out is overdue.
 //
-// A session is a block of school hours with one arrival, such as a morning. A judge, j, computes one person's marks for
-// one day, and "session i" is j.near[i]. A [Sighting] is a check-in, and its Seq is the sequence number of its event.
+// An evaluator, j, computes one person's marks for one day, and "session i" is j.near[i]. A [Sighting] is a check-in,
+// and its Seq is the sequence number of its event.
 
 // stay summarizes a person's steps in one session. A Sighting is zero if there is no such step.
 //
@@ -262,7 +262,7 @@ func (j *evaluator) minutesEarly(leave *Leave, s stay) Minute {
 // awaitReturn returns m, the mark of j.today[i], without an early departure while an exit pass is running. With a pass
 // from 09:00 to 10:00, a check-out at 09:05 is early only from 10:00 on.
 //
-// This is no part of judge.mark, because whether a claim is harmless must not depend on when it is read.
+// This is no part of evaluator.mark, because whether a claim is harmless must not depend on when it is read.
 func (j *evaluator) awaitReturn(i int, m Mark) Mark {
 	isRunning := func(x excusal) bool {
 		now := j.minute(j.asOf)

@@ -10,8 +10,7 @@ import (
 // A note explains why a person is away, for example "sick from Monday to Wednesday", or "at the doctor until 09:00". It
 // may begin as a request, and affects attendance only once it is approved. A note is stored as a [Fact].
 //
-// A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result, such as
-// Sick or Absent. A seq is the sequence number of an event.
+// Its attendance code is the result, such as Sick or Absent. A seq is the sequence number of an event.
 
 // MaxText bounds the texts of notes and corrections, in bytes.
 const MaxText = 300

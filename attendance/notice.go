@@ -9,8 +9,8 @@ import (
 // The school sends a message to a guardian's phone when a pupil is absent or late. Each message is replicated as a
 // [Notice], a kind of [Fact], so that a new leader knows what was sent.
 //
-// A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result, such as
-// Absent. A bulletin is a message about anything else, such as "your child has arrived".
+// Its attendance code is the result, such as Absent. A bulletin is a message about anything else, such as "your child
+// has arrived".
 
 // NoticeState is the state of a notice. The values are append-only.
 type NoticeState uint8

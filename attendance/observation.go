@@ -9,8 +9,6 @@ import (
 
 // Teachers see what the gate does not: a pupil without a card may be in class, and a pupil who checked in may be
 // missing. Each such mark is stored as an [Observation], a kind of [Fact], and is an input of the pupil's attendance.
-//
-// A session is a block of school hours with one arrival, such as a morning.
 
 // NewRulesItem is the name of the [Item] that marks a school with attendance data from below ObservationLevel. It
 // exists from the upgrade until an administrator acknowledges that new rules apply to the open months.

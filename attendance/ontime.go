@@ -4,8 +4,7 @@ package attendance
 // those days, so that EvaluateDays applies the full rules only to the others. It adds no rule of its own:
 // TestEvaluateDaysEqualsEvaluateOnOrdinaryDays compares the results.
 //
-// A session is a block of school hours with one arrival, such as a morning. A note is an entry for leave, a correction
-// is a change by staff, and a claim is an offline check-in from a phone.
+// A note is an entry for leave, a correction is a change by staff, and a claim is an offline check-in from a phone.
 
 // ordinaryArrivals returns the time of the first arrival on each day of p. The time is 0 if there is no arrival, or if
 // a note, a correction, a claim or a night session could affect the day.

@@ -136,7 +136,7 @@ func (b PutUser) extended() bool {
 // administrator has settled those accounts.
 const EarlierLeaversItem = "earlier-leavers"
 
-// DeactivateUser is the command that revokes a user's permissions and login sessions. Existing records are kept.
+// DeactivateUser is the command that revokes a user's permissions and sign-ins. Existing records are kept.
 type DeactivateUser struct{ UserID uint64 }
 
 // EraseUser is the command that permanently deletes a deactivated user's personal data, including the data in past

@@ -5,9 +5,8 @@ import "slices"
 // A report needs a person's attendance on many days, such as a whole semester. This file computes the same results as
 // [Evaluate] does for a single day, but faster.
 //
-// A session is a block of school hours with one arrival, such as a morning. [DayCodes] holds the attendance codes, such
-// as Present, of a day's sessions. A turnout counts how many members of a group checked in, which shows whether the
-// gate worked. Facts are the entered data, such as schedules and leave notes.
+// [DayCodes] holds the attendance codes, such as Present, of a day's sessions. A turnout counts how many members of a
+// group checked in, which shows whether the gate worked. Facts are the entered data, such as schedules and leave notes.
 
 // timetable caches the results of [EvalInput.Sessions] for consecutive days.
 type timetable struct {

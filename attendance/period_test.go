@@ -56,7 +56,7 @@ func TestEvaluateDaysEqualsEvaluateOnOrdinaryDays(t *testing.T) {
 	}
 }
 
-// compareWithEvaluate fails unless EvaluateDays agrees with Judge on each day. It returns how many days took the
+// compareWithEvaluate fails unless EvaluateDays agrees with Evaluate on each day. It returns how many days took the
 // shortcut.
 func compareWithEvaluate(t rapid.TB, f EvalInput, days DayRange) (shortcuts int) {
 	t.Helper()

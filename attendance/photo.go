@@ -10,8 +10,8 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
-// A leave note can have one photo of the letter behind it, such as a doctor's certificate. In this file, "letter" means
-// that paper, and not an attendance code. A [Photo] is the description, and the image is the JPEG file.
+// A leave note can have one photo of the letter behind it, such as a doctor's certificate. A [Photo] is the
+// description, and the image is the JPEG file.
 //
 // The image is replicated through the Raft log in small parts, so that it does not delay check-ins. An image of 100,000
 // bytes takes 13 [PutPhotoPart] commands, and then one [PutPhoto] that makes it visible.
@@ -77,7 +77,7 @@ type Photo struct {
 
 	// The following fields are zero once the image is gone.
 	Sender    Principal
-	SignIn    SignInID // the login session, which distinguishes the guardians of a pupil; 0 for a user
+	SignIn    SignInID // the sign-in, which distinguishes the guardians of a pupil; 0 for a user
 	Size      uint32
 	Sum       Hash // SHA-256 of the image
 	AddedOn   Day

@@ -7,10 +7,9 @@ import (
 
 // This file answers "where is she now?" for every page, from the class list to the evacuation list.
 //
-// A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result, such as
-// Present. A step is an arrival or a departure, and last.of is the set of sessions for which the step last counts. A
-// judge, j, holds the sessions around one day in j.near, each with the corrections that staff have entered (fix). A
-// claim is an offline check-in from a phone.
+// Its attendance code is the result, such as Present. A step is an arrival or a departure, and last.of is the set of
+// sessions for which the step last counts. An evaluator, j, holds the sessions around one day in j.near, each with the
+// corrections that staff have entered (fix). A claim is an offline check-in from a phone.
 
 // Presence describes a person's current whereabouts. It may differ from the attendance code: a pupil whose code is
 // Present may have gone home.
@@ -75,8 +74,8 @@ func (f *EvalInput) Presence(day Day, now Millis) Presence {
 		tick = Observed{}
 	}
 	today, _ := f.Zone.Day(now)
-	// midnight is the start of the current calendar day, in the judge's minutes. It is 0 unless day is another day, as
-	// during a night session that began yesterday.
+	// midnight is the start of the current calendar day, in the evaluator's minutes. It is 0 unless day is another day,
+	// as during a night session that began yesterday.
 	midnight := Minute(today-day) * DayMinutes
 
 	// A session matters now if it belongs to the calendar day, or has not closed yet.

@@ -6,10 +6,9 @@ import "slices"
 // adds no time. For example, a check-out on Tuesday at 06:00 that ends Monday's night session belongs to Monday.
 // reread.go corrects the directions of the check-ins.
 //
-// A session is a block of school hours with one arrival, such as a morning. A stay lasts from an arrival to the next
-// departure. A [Sighting] is a check-in. A step, x, is a check-in or a time that staff have corrected (x.corrected is
-// then non-zero), and x.of is the set of sessions for which it counts. The embedded judge numbers the sessions of three
-// days, and r.first is the number of the day's first session.
+// A stay lasts from an arrival to the next departure. A [Sighting] is a check-in. A step, x, is a check-in or a time
+// that staff have corrected (x.corrected is then non-zero), and x.of is the set of sessions for which it counts. The
+// embedded evaluator numbers the sessions of three days, and r.first is the number of the day's first session.
 
 // reading contains the check-ins around a day, as interpreted for the hours worked.
 type reading struct {

@@ -8,7 +8,7 @@ import "slices"
 //
 // A gate code is a changing code on a screen at the school gate, which proves that the user was there. A [Sighting] is
 // a check-in as the attendance rules see it. It is either a record, which was accepted, or a claim, which a phone made
-// offline. A [Mark] is the result for one session, a block of school hours such as a morning.
+// offline. A [Mark] is the result for one session.
 
 // IsRemote reports whether the check-in came from the internet with neither a gate code nor a location inside the
 // school.

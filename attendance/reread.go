@@ -8,9 +8,9 @@ import "slices"
 //
 // The examples have a session from 07:00 to 14:15, unless they name other hours.
 //
-// A session is a block of school hours with one arrival, such as a morning. A stay lasts from an arrival to the next
-// departure. A step, x, is a check-in or a time that staff have corrected (x.corrected is then non-zero), and x.of is
-// the set of sessions for which it counts. "Session i" is j.near[i], and its field fix contains the corrections.
+// A stay lasts from an arrival to the next departure. A step, x, is a check-in or a time that staff have corrected
+// (x.corrected is then non-zero), and x.of is the set of sessions for which it counts. "Session i" is j.near[i], and
+// its field fix contains the corrections.
 
 // MinStay is how far apart two check-ins of one direction must be to count as the two ends of a stay.
 const MinStay Minute = 60
@@ -144,8 +144,8 @@ func checkInsOfDayOff(steps []step) (lines []Sighting) {
 	return lines
 }
 
-// asSession returns a judge with a single session that holds the check-ins of a day without school, so that the rules
-// and the corrections of a session apply to them. The session lasts from midnight to the last arrival.
+// asSession returns an evaluator with a single session that holds the check-ins of a day without school, so that the
+// rules and the corrections of a session apply to them. The session lasts from midnight to the last arrival.
 func (j *evaluator) asSession(lines []Sighting) evaluator {
 	s := session{fix: j.Corrections(j.day, 1)}
 	s.End = max(0, s.fix.in.At)

@@ -108,7 +108,7 @@ func (all LostIntervals) before(t Millis) (spans []Span) {
 // ResolvesDoubt reports whether a new absent mark at the time at would confirm an absence that a restore has put in
 // doubt. For example, a pupil was marked absent at 07:20, and a restore at 10:00 lost the time since 07:30, in which
 // the pupil may have come. Only a mark from 10:00 on confirms the absence; see [Absence.DoubtedAt]. s must be one of
-// the person's sessions, the blocks of school hours.
+// the person's sessions.
 func (f *EvalInput) ResolvesDoubt(s DatedSession, at Millis) bool {
 	doubtedAt := f.Absence(s.Day, s.Number).DoubtedAt
 	return doubtedAt != 0 && at >= doubtedAt && Evaluate(*f, s.Day, MaxMillis).Marks[s.Number-1].Code == Absent

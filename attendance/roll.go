@@ -94,7 +94,7 @@ func (b PutRoll) People() []uint64 {
 // hasSavedAtPart reports whether the encoding needs the part that SavedAtLevel has appended.
 func (b PutRoll) hasSavedAtPart() bool { return b.Call.SavedAt != 0 || b.Observations.hasOrigins() }
 
-// usersWithCodes returns the users in b.Letters.
+// usersWithCodes returns the users in b.Codes.
 func (b PutRoll) usersWithCodes() (users []uint64) {
 	for _, l := range b.Codes {
 		users = append(users, l.UserID)

@@ -14,9 +14,9 @@ const MaxMissing = 1_000
 // RollCall lists the members of a group who were not in the room. It replaces the group's earlier roll call for the
 // same session.
 //
-// A session is a block of school hours with one arrival, such as a morning. An attendance code is the result for a
-// session, such as present or absent. An [Observation] is a teacher's stored mark about one person. A time correction
-// ([TimeCorrection]) moves data that a wrong server clock has dated. A roll call is stored as a [Fact].
+// An attendance code is the result for a session, such as present or absent. An [Observation] is a teacher's stored
+// mark about one person. A time correction ([TimeCorrection]) moves data that a wrong server clock has dated. A roll
+// call is stored as a [Fact].
 type RollCall struct {
 	GroupID uint64
 	Day     Day

@@ -2,10 +2,9 @@ package attendance
 
 import "slices"
 
-// A session is a block of school hours with one arrival, such as a morning. It opens for arrivals some time before its
-// start, and closes for departures some time after its end. "The current session" is not always today's: at 02:00, a
-// night guard is still in the session that began yesterday. A [EvalInput] holds all the data from which one person's
-// attendance is computed.
+// It opens for arrivals some time before its start, and closes for departures some time after its end. "The current
+// session" is not always today's: at 02:00, a night guard is still in the session that began yesterday. A [EvalInput]
+// holds all the data from which one person's attendance is computed.
 
 // DatedSession is one session of one day.
 type DatedSession struct {

@@ -9,9 +9,9 @@ import (
 // a present or late mark, and a miss is an absent mark. The examples have school from 07:00 to 14:15, with a tolerance
 // of 10 minutes.
 //
-// A session is a block of school hours with one arrival, such as a morning. A judge, j, computes one person's
-// attendance for one day. "Session i" is j.near[i], and its field fix contains the corrections that staff have entered.
-// A step is an arrival or a departure. The type [Mark] is the computed result for a session, not a teacher's mark.
+// An evaluator, j, computes one person's attendance for one day. "Session i" is j.near[i], and its field fix contains
+// the corrections that staff have entered. A step is an arrival or a departure. The type [Mark] is the computed result
+// for a session, not a teacher's mark.
 
 // observed returns the observations of session i.
 func (j *evaluator) observed(i int) Observations {

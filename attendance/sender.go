@@ -2,18 +2,18 @@ package attendance
 
 import "errors"
 
-// Sender is the login session under which a node authorized a command. That node's state may be stale: the user may
-// just have been signed out. The state machine therefore checks the session again. An epoch is a counter that is raised
-// to end all earlier sessions.
+// Sender is the sign-in under which a node authorized a command. That node's state may be stale: the user may just have
+// been signed out. The state machine therefore checks the sign-in again. An epoch is a counter that is raised to end
+// all earlier sign-ins.
 //
-// The sender is excluded from [Command.BodyHash], because a retry may come from another session. For a guardian, only
-// Session (see [Link.SignIn]) and Secret are set.
+// The sender is excluded from [Command.BodyHash], because a retry may come from another sign-in. For a guardian, only
+// SignIn (see [Link.SignIn]) and Secret are set.
 type Sender struct {
 	Role   Role
 	SignIn SignInID `json:"Session"` // nodes exchange jobs as JSON, with this name
-	Epoch  uint64   // epoch of the user's sessions
-	Global uint64   // epoch of all sessions
-	Secret uint64   // id of the secret that signs sessions
+	Epoch  uint64   // epoch of the user's sign-ins
+	Global uint64   // epoch of all sign-ins
+	Secret uint64   // id of the secret that signs the tokens of sign-ins
 }
 
 // checkSender returns an error if c.Sender does not fit the command's principal or operation.

@@ -6,9 +6,9 @@ import (
 	"slices"
 )
 
-// This file puts the check-ins of a person in order, and finds the sessions for which each one counts. A session is
-// a block of school hours, such as a morning. A stay lasts from an arrival to the next departure. A judge, j, computes
-// one person's attendance for one day, and j.near lists the sessions of that day and the two adjacent days.
+// This file puts the check-ins of a person in order, and finds the sessions for which each one counts. A stay lasts
+// from an arrival to the next departure. An evaluator, j, computes one person's attendance for one day, and j.near
+// lists the sessions of that day and the two adjacent days.
 //
 // Throughout the file, x is a step: an arrival (Kind In) or a departure (Kind Out). i is the index of a session in
 // j.near, and j.near[i].fix contains the corrections that staff have entered for that session. A "whole" correction
@@ -18,7 +18,7 @@ import (
 // A session opens 90 minutes before its start, tolerates 10 minutes of lateness, and closes 4 hours after its end.
 // TestStepsCountForTheirSessions runs the examples.
 
-// sessionSet is a set of sessions. Bit i stands for judge.near[i].
+// sessionSet is a set of sessions. Bit i stands for evaluator.near[i].
 type sessionSet uint8
 
 // The build fails here unless a sessionSet holds three days of MaxSessions, and one more bit for the shift in only().
@@ -35,7 +35,7 @@ func (s sessionSet) last() int { return bits.Len8(uint8(s)) - 1 }
 // step is an arrival or a departure. Its time comes from a check-in or from a correction.
 type step struct {
 	Sighting
-	minute    Minute     // minutes since the midnight that begins the judge's day
+	minute    Minute     // minutes since the midnight that begins the evaluator's day
 	of        sessionSet // the sessions for which it counts
 	corrected sessionSet // the session whose correction names the time; empty for a check-in
 }

@@ -9,8 +9,7 @@ import (
 )
 
 // SpecialDay overrides the weekly schedule for a range of dates, with days off or with different hours. Examples are a
-// public holiday, and the shorter hours during Ramadan. A session is a block of school hours with one arrival, such as
-// a morning. A special day is stored as a [Fact].
+// public holiday, and the shorter hours during Ramadan. A special day is stored as a [Fact].
 type SpecialDay struct {
 	Name string
 	Dates

@@ -3,8 +3,8 @@ package attendance
 import "slices"
 
 // Attendance changes with time, even if no data changes: a pupil who has not come is "not yet" at 07:59, and absent at
-// 08:00. This file finds how long a cached result stays valid. A session is a block of school hours, such as a morning.
-// A [DayResult] is a person's attendance on a day, and a [Presence] is whether the person is at school now.
+// 08:00. This file finds how long a cached result stays valid. A [DayResult] is a person's attendance on a day, and a
+// [Presence] is whether the person is at school now.
 
 // Has reports whether a time is within the span.
 func (s Span) Has(t Millis) bool { return s.From <= t && t < s.Until }

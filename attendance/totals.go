@@ -1,8 +1,7 @@
 package attendance
 
 // Reports add up attendance: for example, a pupil was sick for 2.5 days in March. A day has one or two sessions, such
-// as a morning and an afternoon, and each session has an attendance code, such as Present or Sick. Reports print a code
-// as one letter, so some names call it that.
+// as a morning and an afternoon, and each session has an attendance code, such as Present or Sick.
 
 // DayCodes contains the attendance code of each session of one day, padded with zeros.
 type DayCodes [MaxSessions]Code

@@ -11,9 +11,9 @@ import "slices"
 //     without an arrival.
 //   - The turnout is the share of the person's group that checked in. It shows whether the gate worked.
 //
-// A session is a block of school hours with one arrival, such as a morning. A judge, j, computes one person's
-// attendance for one day. "Session i" is j.near[i], and its field fix contains the corrections that staff have entered.
-// A step is an arrival or a departure, and an observation is a teacher's stored answer.
+// An evaluator, j, computes one person's attendance for one day. "Session i" is j.near[i], and its field fix contains
+// the corrections that staff have entered. A step is an arrival or a departure, and an observation is a teacher's
+// stored answer.
 
 // Absence contains the evidence about a session for which [Evaluate] returned Absent. It determines whether the person
 // is reported as [Absent] or as [Unknown].

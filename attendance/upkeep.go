@@ -25,8 +25,8 @@ type RotateSecret struct {
 	DropPrevious bool
 }
 
-// BumpSignInEpoch is the command that ends the login sessions of a user, or of all users (UserID 0). If it specifies a
-// user other than the sender, it also forgets which phones that user checks in with ([Phones]).
+// BumpSignInEpoch is the command that ends the sign-ins of a user, or of all users (UserID 0). If it specifies a user
+// other than the sender, it also forgets which phones that user checks in with ([Phones]).
 type BumpSignInEpoch struct{ UserID uint64 }
 
 // PutWatermark reports that an export target, such as an SQL database, has received the events up to the number Seq.

@@ -7,10 +7,9 @@ import (
 // This file computes the hours worked for a timesheet: a teacher who is at school from 07:00 to 09:00 and from 10:00 to
 // 14:00 has two stays, and has worked six hours.
 //
-// A session is a block of school hours with one arrival, such as a morning. A judge, j, holds one person's sessions
-// around one day, and "session i" is j.near[i]. A step is an arrival or a departure, from a check-in or from a
-// correction by staff. An edition is a version of these rules, so that a signed report can be computed again; see
-// [Edition].
+// An evaluator, j, holds one person's sessions around one day, and "session i" is j.near[i]. A step is an arrival or a
+// departure, from a check-in or from a correction by staff. An edition is a version of these rules, so that a signed
+// report can be computed again; see [Edition].
 
 // Work is the time that a person spent at school in one session, or on a day without sessions. The rules are described
 // under "Hours worked" in docs/integrate/reports.md.

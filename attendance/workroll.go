@@ -4,7 +4,7 @@ import "slices"
 
 // A teacher who forgets to check in, but saves a roll call on the school's network, has evidently come to work. Saving
 // stores an observation about that teacher, the teacher's "own" observation. This file counts it as an arrival in the
-// hours worked. A session is a block of school hours, such as a morning, and a [Mark] is the result for one session.
+// hours worked. A [Mark] is the result for one session.
 
 // ArrivalByRoll returns the teacher's own observation that counts as the arrival for a session, or the zero value. m is
 // the teacher's result for that session.

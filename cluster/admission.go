@@ -43,7 +43,7 @@ type application struct {
 type admission struct {
 	result  admissionResult
 	reason  string           // why the node was not admitted, for its log
-	leader  transport.Target // where to retry, if the verdict is elsewhere
+	leader  transport.Target // where to retry, if the result is elsewhere
 	cluster attendance.ClusterID
 	epoch   uint64 // membership epoch, which increases with each recovery of the cluster
 }

@@ -36,13 +36,13 @@ var errFull = errors.New("the demo is full")
 // audience lets the people in a room check in with their own phones, during a presentation of the demo. They scan a QR
 // code, and each phone acts as a different sample pupil.
 //
-// The demo signs each pupil in, and keeps the session to itself. A phone has only a random cookie, which means nothing
+// The demo signs each pupil in, and keeps the sign-in to itself. A phone has only a random cookie, which means nothing
 // to a node. The methods of audience may be called concurrently.
 type audience struct {
 	host     string     // host and port at which phones reach the listener
 	code     string     // the secret in the link; new at each start of the demo
 	pupils   []uint64   // ids of the pupils for phones; the rest of the demo never checks them in
-	balancer api.Client // client of the load balancer, without a session
+	balancer api.Client // client of the load balancer, without a sign-in
 	log      *slog.Logger
 
 	opening sync.Mutex // held while open reads the pupils; guards isOpen
@@ -58,10 +58,10 @@ type audience struct {
 type seat struct {
 	pupil   api.User
 	limiter *rate.Limiter
-	token   string // the pupil's session token; "" until the sign-in. Guarded by audience.mu.
+	token   string // the pupil's sign-in token; "" until the sign-in. Guarded by audience.mu.
 }
 
-// newAudience returns an audience whose phones reach the demo at host. front is the URL of the load balancer.
+// newAudience returns an audience whose phones reach the demo at host. balancer is the URL of the load balancer.
 func newAudience(host, balancer string, school *sample.School, log *slog.Logger) *audience {
 	return &audience{
 		host: host, code: strings.ToLower(rand.Text()[:codeLength]), pupils: audiencePupils(school),

@@ -64,7 +64,7 @@ func (h audienceReporter) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 
-	// Read the events through the load balancer, with the session of the caller.
+	// Read the events through the load balancer, with the sign-in of the caller.
 	caller := a.balancer
 	caller.Token = tokenOf(r)
 	if err := a.count(r.Context(), caller); err != nil {

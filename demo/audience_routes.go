@@ -19,8 +19,8 @@ import (
 )
 
 // The audience is the people at a presentation of the demo, who check in with their own phones. Each phone gets a
-// cookie and a seat, which is a sample pupil with that pupil's session. This file is the proxy between the phones and
-// the load balancer: it replaces the cookie with the session, and passes on only what the check-in page needs.
+// cookie and a seat, which is a sample pupil with that pupil's sign-in. This file is the proxy between the phones and
+// the load balancer: it replaces the cookie with the sign-in, and passes on only what the check-in page needs.
 
 // atNode matches the optional path prefix that selects a node, such as /n/n2.
 const atNode = `(/n/[a-z0-9-]+)?`
@@ -139,7 +139,7 @@ func (a audienceRoutes) admit(w http.ResponseWriter, r *http.Request) {
 	redirectToCheckIn(w, r)
 }
 
-// home handles the path /, which the check-in page opens when its session has ended. This listener has no sign-in page,
+// home handles the path /, which the check-in page opens when its sign-in has ended. This listener has no sign-in page,
 // so home asks such a phone to scan the QR code again. It redirects any other phone that has joined to the check-in
 // page.
 func (a audienceRoutes) home(w http.ResponseWriter, r *http.Request) {
@@ -189,7 +189,7 @@ func (a audienceRoutes) admitted(w http.ResponseWriter, r *http.Request) (seat, 
 	return s, true
 }
 
-// forward passes a request to the load balancer, with the session of the phone's pupil.
+// forward passes a request to the load balancer, with the sign-in of the phone's pupil.
 func (a audienceRoutes) forward(w http.ResponseWriter, r *http.Request) {
 	s, ok := a.admitted(w, r)
 	if !ok {

@@ -20,7 +20,7 @@ import (
 
 var sampleSchool = sync.OnceValues(func() (*sample.School, error) { return sample.New(0) })
 
-// room is an audience before a fake load balancer. The session token of each person is their email address.
+// room is an audience before a fake load balancer. The sign-in token of each person is their email address.
 type room struct {
 	audienceRoutes
 	t      *testing.T

@@ -25,7 +25,7 @@ const (
 	adminRole = "admin"
 )
 
-// credentialsHash is the hash of a request's Authorization header and session cookie.
+// credentialsHash is the hash of a request's Authorization header and sign-in cookie.
 type credentialsHash [sha256.Size]byte
 
 // signInCookie is the cookie with which a node signs a browser in.
@@ -65,7 +65,7 @@ func (a *admins) only(next http.Handler) http.Handler {
 	}))
 }
 
-// role returns the role of the account that sent the request, or "" if it has no session. If no node responds, a
+// role returns the role of the account that sent the request, or "" if it has no sign-in. If no node responds, a
 // remembered administrator keeps that role.
 func (a *admins) role(r *http.Request) (string, error) {
 	who := hashCredentials(r)

@@ -11,8 +11,8 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
-// awaitNodes waits until each node behind the demo's load balancer is ready. A ready node can verify sessions, so it
-// has the session secret. A new cluster stores that secret last, so the node also has the sample people. awaitNodes
+// awaitNodes waits until each node behind the demo's load balancer is ready. A ready node can verify sign-ins, so it
+// has the sign-in secret. A new cluster stores that secret last, so the node also has the sample people. awaitNodes
 // returns an error when ctx ends, readyTimeout passes, or a node fails to start.
 func (s *supervisor) awaitNodes(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, readyTimeout)

@@ -15,7 +15,7 @@
 //   - routes serves the demo's own routes, and passes other requests to the load balancer. The demo's routes work
 //     even when all nodes are down, because admins caches who is an administrator. Browsers then receive outagePage.
 //   - cuts cuts nodes off from the other nodes, with the faults of package faults.
-//   - pupilPhone opens the check-in page as the sample pupil, in a second session of the same browser.
+//   - pupilPhone opens the check-in page as the sample pupil, in a second sign-in of the same browser.
 //   - audience gives each phone in the room its own sample pupil. Its optional listener is the only one that other
 //     machines can reach, and audienceRoutes passes on only the requests of the check-in page.
 //   - services manages the SQL exports and Redis. Passwords are passed to the nodes in files.
@@ -25,7 +25,7 @@
 //   - gateway receives the messages to guardians, and displays them on a page instead of sending them.
 //   - crowd schedules the check-ins: each person has one turn in seven minutes, and none leaves before school begins.
 //   - ledger reserves pupils for the check-ins that the presenter sends from a page (pupils.go). The crowd skips them.
-//   - senders chooses the source of each check-in: the gate, or a phone with the person's own session and a location.
+//   - senders chooses the source of each check-in: the gate, or a phone with the person's own sign-in and a location.
 //
 // # In containers
 //

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/demo/proc"
 )
 
-// deadDemo is the address of a demo with a dead and a frozen node. It remembers the session "admin".
+// deadDemo is the address of a demo with a dead and a frozen node. It remembers the sign-in "admin".
 type deadDemo struct {
 	http.Handler
 	set     *fakeProcesses

@@ -37,7 +37,7 @@ func (m *Morning) servePupils(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 
-	// The caller's own session reads the school, because a sign-in would cost a password hash.
+	// The caller's own sign-in reads the school, because another would cost a password hash.
 	pupils, err := m.reservePupils(r.Context(), api.Client{HTTP: m.http, Base: m.cfg.Balancer, Token: tokenOf(r)}, n)
 	switch {
 	case err != nil:
@@ -49,7 +49,7 @@ func (m *Morning) servePupils(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// tokenOf returns the bearer token of a request, or else the token in its session cookie.
+// tokenOf returns the bearer token of a request, or else the token in its sign-in cookie.
 func tokenOf(r *http.Request) string {
 	if _, token, ok := strings.Cut(r.Header.Get("Authorization"), " "); ok {
 		return token

@@ -27,7 +27,7 @@ const changePause = 250 * time.Millisecond
 // a fault of its node, and a restart of the demo.
 //
 // For example, add stores n4 as joining, and starts its process. finishJoining is then retried until n4 is ready and a
-// Raft voter. Only then is n4 "serving": the load balancer (front) sends it a share of the requests.
+// Raft voter. Only then is n4 "serving": the load balancer sends it a share of the requests.
 type roster struct {
 	*supervisor
 	cuts *cuts // reconnects a leaving node that the presenter has cut off from the network
@@ -59,7 +59,7 @@ func (r *roster) close() {
 	r.pause()
 }
 
-// clientWith returns a client of the load balancer that uses a session token. With "", the client is not signed in.
+// clientWith returns a client of the load balancer that uses a sign-in token. With "", the client is not signed in.
 func (r *roster) clientWith(token string) api.Client {
 	return api.Client{HTTP: r.client, Base: r.url(), Token: token}
 }
@@ -68,7 +68,7 @@ func (r *roster) checkAdd() error { return checkGrowth(r.layout.info()) }
 
 func (r *roster) checkRemove(id string) error { return checkShrinkage(r.layout.info(), id) }
 
-// add implements resizer. It starts a new node, which joins in the background. token is an administrator's session.
+// add implements resizer. It starts a new node, which joins in the background. token is an administrator's sign-in.
 func (r *roster) add(ctx context.Context, token string) error {
 	r.changing.Lock()
 	defer r.changing.Unlock()
@@ -219,7 +219,7 @@ func (r *roster) resume(n nodeLayout, caller api.Client) {
 // changeStep makes one attempt to finish the change of a node.
 type changeStep func(ctx context.Context, caller api.Client, n nodeLayout) error
 
-// repeat calls finish until it succeeds or ctx ends. Without a valid session, it signs in as the sample administrator.
+// repeat calls finish until it succeeds or ctx ends. Without a valid sign-in, it signs in as the sample administrator.
 func (r *roster) repeat(ctx context.Context, caller api.Client, n nodeLayout, finish changeStep) {
 	for {
 		err := finish(ctx, caller, n)

@@ -31,8 +31,8 @@ var (
 	errFixed    = &refusal{"fixed", "The demo in containers cannot add or remove a server."}
 )
 
-// resizer adds and removes the nodes of a demo. After a *refusal or admin.ErrUnknownNode, nothing has
-// changed. token is the session of an administrator.
+// resizer adds and removes the nodes of a demo. After a *refusal or admin.ErrUnknownNode, nothing has changed. token is
+// the sign-in of an administrator.
 type resizer interface {
 	// checkAdd and checkRemove return an error if the current list of nodes rules out the change. They do not contact
 	// the cluster, so add and remove may still refuse.

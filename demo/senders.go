@@ -21,7 +21,7 @@ import (
 const signInPause = 250 * time.Millisecond
 
 // senders chooses who sends each check-in of the demo's simulated school morning. One person in five uses a phone, with
-// a session and a location of their own. The others use the card reader at the school's gate.
+// a sign-in and a location of their own. The others use the card reader at the school's gate.
 type senders struct {
 	gate   api.Client
 	phones map[uint64]*phone
@@ -95,7 +95,7 @@ func (s *senders) signInPhones(ctx context.Context, balancer api.Client, log *sl
 	}
 }
 
-// signIn returns a client with a session.
+// signIn returns a client with a sign-in.
 func signIn(ctx context.Context, balancer api.Client, login, password string) (signedIn api.Client, err error) {
 	err = retry(ctx, func(ctx context.Context) error {
 		signedIn, err = balancer.SignIn(ctx, login, password)

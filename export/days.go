@@ -12,7 +12,7 @@ import (
 )
 
 // This file maintains the table attendance_days, which contains the attendance code (present, late, sick and so on) of
-// each user, day and session. A session is a part of the school day with its own check-in, such as the morning.
+// each user, day and session.
 //
 // A day is exported once it is finished, but its codes can still change: a sick note on Friday may excuse an absence on
 // Monday. Each step therefore examines new events for changes to the past, and then continues the sweep, which computes
@@ -310,7 +310,7 @@ func computeDays(tx *store.ReadTx, user uint64, days attendance.DayRange) (map[d
 		return nil, err
 	}
 	register.CodesOnly = true
-	// turnouts.Judge computes a day, with one mark for each session. It also considers how many classmates came.
+	// turnouts.Evaluate computes a day, with one mark for each session. It also considers how many classmates came.
 	turnouts := tx.Turnouts(days, m.Clock)
 	first, last := user, user
 	if user == 0 {

@@ -13,7 +13,7 @@
 //     transaction (batch.go). The rows depend only on the events (plan.go).
 //  3. After any error, it discards its position and returns to step 1.
 //
-// The watermark in the target is authoritative. The replicated state stores a lagging copy, called the mark, which
+// The watermark in the target is authoritative. The replicated state stores a lagging copy, the stored watermark, which
 // prevents Prune from deleting events that a target still needs.
 //
 // # Fencing
@@ -89,9 +89,9 @@
 //
 // # Trade-offs
 //
-//   - Prune waits only for MySQL targets. If each node's SQLite file had a mark, a node that never returned would
-//     block pruning forever. A SQLite target may therefore stop with the reason gap; it is intended for development
-//     and analysis.
+//   - Prune waits only for MySQL targets. If each node's SQLite file had a stored watermark, a node that never returned
+//     would block pruning forever. A SQLite target may therefore stop with the reason gap; it is intended for
+//     development and analysis.
 //   - The runner pauses for half a second after a batch that is not full. Two transactions per second do not slow
 //     down check-ins, and the lag stays well below five seconds.
 //   - Rows are written with multi-row prepared statements rather than LOAD DATA. They work in both SQL dialects, and
@@ -100,6 +100,6 @@
 //     commits after every schema change, so each file contains one statement, and an interrupted migration can be
 //     rerun.
 //   - Outages less than ten seconds apart are reported as one outage, because the event's idempotency key contains
-//     the mark, which advances every ten seconds. In return, a leader that takes over during an outage does not
-//     report it again.
+//     the stored watermark, which advances every ten seconds. In return, a leader that takes over during an outage does
+//     not report it again.
 package export

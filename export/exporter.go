@@ -35,7 +35,7 @@ type Config struct {
 	Clock   clock.Clock
 	Log     *slog.Logger
 	Targets []Target
-	// Hooks are the webhooks of this node. If the cluster stores a delivery position (a mark) for any other webhook,
+	// Hooks are the webhooks of this node. If the cluster stores a watermark for any other webhook,
 	// Status lists it, and Reset can remove it.
 	Hooks []webhook.Hook
 	// IsCopy reports whether this cluster was restored from a backup, and is not yet confirmed as the replacement of
@@ -105,7 +105,7 @@ func (e *Exporter) find(target string) (*runner, error) {
 	return nil, report.ErrUnknownTarget
 }
 
-// hasHook reports whether a mark belongs to a webhook of this node.
+// hasHook reports whether a stored watermark belongs to a webhook of this node.
 func (e *Exporter) hasHook(name string) bool {
 	return slices.ContainsFunc(e.cfg.Hooks, func(h webhook.Hook) bool { return webhook.WatermarkPrefix+h.Name == name })
 }

@@ -221,8 +221,8 @@ func (r *runner) seed(ctx context.Context, w watermark, term uint64) error {
 	})
 }
 
-// retire makes the cluster stop keeping events for a target that is no longer configured. It removes the target's mark,
-// the copy of its watermark in the replicated state.
+// retire makes the cluster stop keeping events for a target that is no longer configured. It removes the target's
+// stored watermark, the copy of its watermark in the replicated state.
 func (e *Exporter) retire(ctx context.Context, name string) (string, error) {
 	h, err := readHead(ctx, e.cfg.Cluster, cluster.Read{}, name, 0)
 	if err != nil {

@@ -24,7 +24,7 @@ const (
 	standbyPause    = 250 * time.Millisecond // between two checks for leadership
 	watchEvery      = 2 * time.Second        // how often a standby node reads the watermark
 	checkEvery      = 5 * time.Second        // how often schema, parked events and resets are checked
-	storeEvery      = 10 * time.Second       // how often the mark is proposed …
+	storeEvery      = 10 * time.Second       // how often the stored watermark is proposed …
 	storeEvents     = 5_000                  // … or after how many events
 	minPause        = 250 * time.Millisecond // after the first failure
 	maxPause        = 30 * time.Second       // while a target is down
@@ -35,10 +35,10 @@ const (
 // runner copies the cluster's events to one target, an SQL database. Every node has a runner for each target, but only
 // the leader's runner writes to MySQL. The others are on standby, and only read the target's status.
 //
-// The watermark is the sequence number (seq) of the last exported event, and is stored in the target. The mark is its
-// copy in the replicated state, which keeps later events from being pruned. To attach is to read and check the
-// watermark before writing. A parked event is one that the database has refused. A target is down if it is unreachable,
-// and stopped if it responds but cannot be written to.
+// The watermark is the sequence number (seq) of the last exported event, and is kept in the target. The stored
+// watermark is its copy in the replicated state, which keeps later events from being pruned. To attach is to read and
+// check the watermark before writing. A parked event is one that the database has refused. A target is down if it is
+// unreachable, and stopped if it responds but cannot be written to.
 //
 // Only the goroutine of run uses the fields above mu.
 type runner struct {
@@ -57,7 +57,7 @@ type runner struct {
 	conflicts     int           // consecutive batches that met a lock or a moved watermark
 	pause         time.Duration // the current backoff after failures
 	retry         []uint64      // parked events to retry
-	stored        uint64        // last mark that the cluster has accepted
+	stored        uint64        // last watermark that the cluster has accepted
 	expired       uint64        // the target has no rows up to this event
 	tooManyParked bool          // the target was stopped because it refused maxParked events
 	isMasked      bool          // maskBadges has run since the runner attached
@@ -435,9 +435,9 @@ func (r *runner) handleSuccess(ctx context.Context) {
 	}
 }
 
-// prepareEvent sets r.unsent to the audit event about a failed target. While the mark is unchanged, every node computes
-// the same idempotency key and content, so one outage creates one event even if the leader changes. The key for a
-// SQLite target includes the node, because each node has its own file.
+// prepareEvent sets r.unsent to the audit event about a failed target. While the stored watermark is unchanged, every
+// node computes the same idempotency key and content, so one outage creates one event even if the leader changes. The
+// key for a SQLite target includes the node, because each node has its own file.
 func (r *runner) prepareEvent(ctx context.Context, state report.State, reason report.Reason) {
 	node, stored := "", r.published.Watermark
 	if r.target.Kind == report.SQLite {
@@ -477,14 +477,14 @@ func (r *runner) register(ctx context.Context) {
 	r.registered = err == nil
 }
 
-// storeWatermark proposes the watermark as the target's mark, which protects later events from Prune. A mark
-// may fall: a target that was restored from a backup needs its events again.
+// storeWatermark proposes the watermark as the target's stored watermark, which protects later events from Prune. A
+// stored watermark may fall: a target that was restored from a backup needs its events again.
 func (r *runner) storeWatermark(ctx context.Context) {
 	if r.target.Kind == report.SQLite {
 		return
 	}
 	now := r.cfg.Clock.Now()
-	// A rising mark waits for storeEvents or storeEvery. A falling mark is proposed at once.
+	// A rising stored watermark waits for storeEvents or storeEvery. A falling stored watermark is proposed at once.
 	tooSoon := r.pos.seq > r.stored && r.pos.seq-r.stored < storeEvents && now.Sub(r.storedAt) < storeEvery
 	if r.pos.seq == r.stored || tooSoon {
 		return

@@ -17,8 +17,8 @@ import (
 )
 
 // This file reports how far the export to each SQL database (a target) has come. A target's watermark is the sequence
-// number of its last event, and its mark is a lagging copy of that in the replicated state. Parked events are those
-// that the database has refused. They wait in export_failures until an administrator requests a retry.
+// number of its last event, and its stored watermark is a lagging copy of that in the replicated state. Parked events
+// are those that the database has refused. They wait in export_failures until an administrator requests a retry.
 
 // maxListed is the maximum number of parked events in a status.
 const maxListed = 50
@@ -104,8 +104,8 @@ func (r *runner) wrapError(err error) error {
 	return fmt.Errorf("%w: %s: %w", report.ErrTarget, advice[reason], err)
 }
 
-// addLag adds lags and marks from the replicated state. It also adds the databases and webhooks that are not configured
-// on this node although the cluster keeps events for them.
+// addLag adds lags and stored watermarks from the replicated state. It also adds the databases and webhooks that are
+// not configured on this node although the cluster keeps events for them.
 func (e *Exporter) addLag(ctx context.Context, list []report.Status) ([]report.Status, error) {
 	now := attendance.MillisOf(e.cfg.Clock.Now())
 	_, err := e.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
@@ -116,7 +116,7 @@ func (e *Exporter) addLag(ctx context.Context, list []report.Status) ([]report.S
 		for i := range list {
 			s := &list[i]
 			s.StoredWatermark = watermarks[s.Target]
-			// This node has not read the watermark, so the mark is the best estimate.
+			// This node has not read the watermark, so the stored watermark is the best estimate.
 			if !s.Known {
 				s.Watermark = s.StoredWatermark
 			}
@@ -136,7 +136,7 @@ func (e *Exporter) addLag(ctx context.Context, list []report.Status) ([]report.S
 	return list, err
 }
 
-// unconfigured returns a status for each mark whose database or webhook this node lacks, by name.
+// unconfigured returns a status for each stored watermark whose database or webhook this node lacks, by name.
 func (e *Exporter) unconfigured(watermarks map[string]uint64) (list []report.Status) {
 	for _, name := range slices.Sorted(maps.Keys(watermarks)) {
 		if _, err := e.find(name); err == nil || e.hasHook(name) {

@@ -105,7 +105,7 @@ func (a *applier) sentByAdmin() (bool, error) {
 }
 
 // endsAPITokens reports whether a change to a user revokes an administrator's role, or ends all of that administrator's
-// sessions.
+// sign-ins.
 func endsAPITokens(old, u attendance.User) bool {
 	return old.Role == attendance.Admin && (u.Role != attendance.Admin || u.SignInEpoch != old.SignInEpoch)
 }

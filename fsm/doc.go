@@ -74,7 +74,7 @@
 // # Last days
 //
 //   - A user with a last day is active if and only if the replicated clock is on that day or before. A check-in is
-//     judged by its own day.
+//     evaluated by its own day.
 //   - The stored account follows when a day begins, or before a command changes it. Its end has an event of the system,
 //     ends the sessions, and revokes the API tokens. Cards and duties stay stored.
 //   - At least one administrator has no last day.

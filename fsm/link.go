@@ -112,7 +112,7 @@ func (a *applier) storedGuardian(old attendance.Fact, g attendance.Guardian) att
 }
 
 // CheckGuardian returns the reason to refuse a command from a device of a pupil's guardian, or NoReason. The guardian's
-// session ends when the link, the guardian's phone number or the session secret changes. It is suspended while the
+// sign-in ends when the link, the guardian's phone number or the sign-in secret changes. It is suspended while the
 // pupil is deactivated.
 func CheckGuardian(tx *store.ReadTx, pupil uint64, s attendance.Sender) (attendance.Reason, error) {
 	link, ok, errLink := found(OpenLink(tx, pupil))

@@ -9,9 +9,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file decides the commands that manage users, their passwords and sign-in sessions, groups, and the tokens of
-// devices and API clients. Each handler either refuses its command and changes nothing, or stores the change with an
-// event (a.decide).
+// This file decides the commands that manage users, their passwords and sign-ins, groups, and the tokens of devices and
+// API clients. Each handler either refuses its command and changes nothing, or stores the change with an event
+// (a.decide).
 
 // user returns a user; ok is false if there is none.
 func (a *applier) user(id uint64) (u attendance.User, ok bool, err error) { return found(a.User(id)) }
@@ -113,8 +113,8 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 	return out, err
 }
 
-// endsSignIns reports whether a change ends the sessions of an existing user: it sets a password
-// or deactivates the user.
+// endsSignIns reports whether a change ends the sign-ins of an existing user: it sets a password or deactivates the
+// user.
 func endsSignIns(old, u attendance.User, passwordHash string) bool {
 	return old.ID != 0 && (passwordHash != "" || (old.Active && !u.Active))
 }
@@ -200,7 +200,7 @@ func (a *applier) savePassword(u attendance.User, hash string) error {
 	)
 }
 
-// bumpSignInEpoch signs a user out on all devices, by raising the epoch that a valid session must have. If b.UserID is
+// bumpSignInEpoch signs a user out on all devices, by raising the epoch that a valid sign-in must have. If b.UserID is
 // 0, it signs out all users, and revokes all API tokens.
 func (a *applier) bumpSignInEpoch(b attendance.BumpSignInEpoch) (attendance.Outcome, error) {
 	if b.UserID == 0 {
@@ -221,7 +221,7 @@ func (a *applier) setPassword(b attendance.SetPassword) (attendance.Outcome, err
 	return a.endSignIns(attendance.PasswordSet, b.UserID, b.PasswordHash)
 }
 
-// endSignIns ends the sessions of a user. It also replaces the password if there is a new one.
+// endSignIns ends the sign-ins of a user. It also replaces the password if there is a new one.
 func (a *applier) endSignIns(typ attendance.EventType, id uint64, passwordHash string) (attendance.Outcome, error) {
 	old, reason, err := a.changeableAccount(id)
 	if err != nil || reason != attendance.NoReason {

@@ -975,7 +975,7 @@ func TestResponsibleTeacherCannotBecomeStudent(t *testing.T) {
 	c.done(person(2, "a@x", student, true))
 }
 
-// Marks are checked again when events are deleted: a mark may have fallen, or a target may be new.
+// Watermarks are checked again when events are deleted: a watermark may have fallen, or a target may be new.
 func TestDeletionWaitsForCurrentExportMarks(t *testing.T) {
 	c := newClient(t)
 	p := attendance.DefaultParams()

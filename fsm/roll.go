@@ -8,8 +8,7 @@ import (
 
 // In a roll call, a teacher takes the attendance of a group for one session of the day. The command PutRoll stores it
 // with the facts (entered data) that follow from the teacher's form: observations (one mark per person, such as present
-// or absent), leave notes, and corrections (manual overrides of a person's attendance). A session is a continuous part
-// of the school day, such as the morning.
+// or absent), leave notes, and corrections (manual overrides of a person's attendance).
 //
 // The node that receives the form builds the command from its own state as of the event PutRoll.Seq. If the data has
 // changed since, the command is refused with FactChanged, and the node builds it again.
@@ -112,7 +111,7 @@ func (a *applier) factsOf(b attendance.PutRoll) (facts []attendance.Fact, _ atte
 		note.State = attendance.Withdrawn
 		facts = append(facts, attendance.Fact{ID: id, Content: a.storedNote(old, note)})
 	}
-	// Create the notes and corrections for each member whose attendance code (letter) the form changes.
+	// Create the notes and corrections for each member whose attendance code the form changes.
 	known, err := a.lastEventBefore(b.Call)
 	if err != nil {
 		return nil, attendance.NoReason, err

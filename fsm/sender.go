@@ -10,19 +10,19 @@ import (
 // command.
 
 // admit returns the reason why the command's sender may not send it, or NoReason. The receiving node has checked the
-// sender too, but a session or a token may have been revoked since.
+// sender too, but a sign-in or a token may have been revoked since.
 func (a *applier) admit() (attendance.Reason, error) {
 	if a.Principal.Kind == attendance.GuardianPrincipal {
 		return a.admitGuardian()
 	}
-	// Sender is set only for a command from a login session.
+	// Sender is set only for a command from a sign-in.
 	if a.Sender != (attendance.Sender{}) {
 		return CheckSender(a.ReadTx, a.Principal.ID, a.Sender)
 	}
 	return a.admitToken()
 }
 
-// CheckSender checks a user's login session against the state. It returns SignInEnded or RoleChanged if the session's
+// CheckSender checks a user's sign-in against the state. It returns SignInEnded or RoleChanged if the sign-in's
 // commands must be refused, and NoReason otherwise.
 func CheckSender(tx *store.ReadTx, user uint64, s attendance.Sender) (attendance.Reason, error) {
 	u, _, err := found(tx.User(user))
@@ -38,7 +38,7 @@ func CheckSender(tx *store.ReadTx, user uint64, s attendance.Sender) (attendance
 		return attendance.NoReason, err
 	}
 
-	// An epoch is a counter that rises to end all sessions of one user (Epoch) or of all users (Global). A session also
+	// An epoch is a counter that rises to end all sign-ins of one user (Epoch) or of all users (Global). A sign-in also
 	// ends if its user is deactivated, if it is signed out, or if the secret that signed it is replaced.
 	outdated := attendance.SignIn{Epoch: s.Epoch, Global: s.Global}.Outdated(u, tx.Meta().SignInEpoch)
 	switch {
@@ -51,7 +51,7 @@ func CheckSender(tx *store.ReadTx, user uint64, s attendance.Sender) (attendance
 }
 
 // refuseSender refuses a command for the reason that admit returned. If the sender's access was revoked, the
-// idempotency key stays unused, so that the user can retry from a valid session.
+// idempotency key stays unused, so that the user can retry from a valid sign-in.
 func (a *applier) refuseSender(reason attendance.Reason) (attendance.Outcome, error) {
 	switch {
 	case a.Body.Op().Quiet(): // The operation has no decision event.

@@ -6,7 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// viaSignIn returns a command of the administrator 1 from the session 7.
+// viaSignIn returns a command of the administrator 1 from the sign-in 7.
 func viaSignIn(key string, b attendance.Body) attendance.Command {
 	c := command(b)
 	c.Key, c.Sender = key, attendance.Sender{Role: attendance.Admin, SignIn: 7}

@@ -14,7 +14,7 @@ import (
 // teacher enters a sick note for today. The time correction moves the note to Tuesday, and Monday is as it was before.
 //
 // In names, "right" means by the correct clock. A save is one version of a fact as a person stored it, and a history is
-// a fact with all its saves. A session is a continuous part of the school day, such as the morning.
+// a fact with all its saves.
 
 // misdated is a change to a fact that was dated by a wrong clock.
 type misdated struct {

@@ -5,15 +5,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A login session is a signed token, which is valid without any stored row. The state stores a session for two reasons:
-// to list it among the user's devices, and to reject its token after a sign-out. Extending a session issues a new token
+// A sign-in is a signed token, which is valid without any stored row. The state stores a sign-in for two reasons: to
+// list it among the user's devices, and to reject its token after a sign-out. Extending a sign-in issues a new token
 // with the same id and a later expiry.
 
-// signInMargin is how long a session stays stored after it expires. Nodes check tokens by their own clocks, which
-// may be behind.
+// signInMargin is how long a sign-in stays stored after it expires. Nodes check tokens by their own clocks, which may
+// be behind.
 const signInMargin = attendance.DayMillis
 
-// listSignIn adds a session to the user's list, or stores its extension. A session that has ended stays ended.
+// listSignIn adds a sign-in to the user's list, or stores its extension. A sign-in that has ended stays ended.
 func (a *applier) listSignIn(b attendance.ListSignIn) (attendance.Reason, error) {
 	u, ok, err := a.user(b.UserID)
 	if err != nil {
@@ -22,7 +22,7 @@ func (a *applier) listSignIn(b attendance.ListSignIn) (attendance.Reason, error)
 	if !ok {
 		return attendance.UnknownUser, nil
 	}
-	// A stored session is replaced only by its extension. The row may be from a sign-out that was applied first.
+	// A stored sign-in is replaced only by its extension. The row may be from a sign-out that was applied first.
 	stored, isStored, err := found(a.SignIn(b.UserID, b.ID))
 	if err != nil || isStored && !a.isExtension(attendance.SignIn(b), stored.SignIn) {
 		return attendance.NoReason, err
@@ -31,14 +31,14 @@ func (a *applier) listSignIn(b attendance.ListSignIn) (attendance.Reason, error)
 	return attendance.NoReason, err
 }
 
-// isExtension reports whether s extends of, another token of the same session: s expires later. Below
-// attendance.ExtensionLevel, a stored session never changes its expiry.
+// isExtension reports whether s extends of, another token of the same sign-in: s expires later. Below
+// attendance.ExtensionLevel, a stored sign-in never changes its expiry.
 func (a *applier) isExtension(s, of attendance.SignIn) bool {
 	return a.Meta().Level >= attendance.ExtensionLevel && s.Expires > of.Expires
 }
 
-// endSignIn signs a session out. If the user then has too many ended sessions, it ends all of the user's sessions
-// instead, which needs no row for each.
+// endSignIn ends a sign-in. If the user then has too many ended sign-ins, it ends all of the user's sign-ins instead,
+// which needs no row for each.
 func (a *applier) endSignIn(b attendance.EndSignIn) (attendance.Outcome, error) {
 	u, ok, err := a.user(b.UserID)
 	switch {
@@ -72,8 +72,8 @@ func (a *applier) endSignIn(b attendance.EndSignIn) (attendance.Outcome, error) 
 	return a.decide(attendance.SignedOut, attendance.SignInEnd{UserID: u.ID, ID: b.ID})
 }
 
-// saveSignIn stores a session. It then deletes the user's sessions that are invalid without their row, and the oldest
-// listed sessions beyond attendance.MaxListedSignIns. It returns the number of ended sessions that remain.
+// saveSignIn stores a sign-in. It then deletes the user's sign-ins that are invalid without their row, and the oldest
+// listed sign-ins beyond attendance.MaxListedSignIns. It returns the number of ended sign-ins that remain.
 func (a *applier) saveSignIn(u attendance.User, signIn store.SignIn) (ended int, err error) {
 	if err := a.PutSignIn(signIn); err != nil {
 		return 0, err
@@ -104,8 +104,8 @@ func (a *applier) saveSignIn(u attendance.User, signIn store.SignIn) (ended int,
 	return ended, nil
 }
 
-// dropSignIn deletes the row of a session. It adds a sign-out to the user's store.PastSignOuts, because the token
-// may only seem to have expired. For example, the clock runs two months ahead, the user signs in, and the clock is set
+// dropSignIn deletes the row of a sign-in. It adds a sign-out to the user's store.PastSignOuts, because the token may
+// only seem to have expired. For example, the clock runs two months ahead, the user signs in, and the clock is set
 // back.
 func (a *applier) dropSignIn(u attendance.User, s store.SignIn) error {
 	if err := a.DeleteSignIn(s); err != nil {

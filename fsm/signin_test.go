@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// signIn returns a session of user 1 for 30 days from now.
+// signIn returns a sign-in of user 1 for 30 days from now.
 func (c *client) signIn(id int) attendance.SignIn {
 	return attendance.SignIn{
 		UserID: 1, ID: attendance.SignInID(id), Issued: c.now, Expires: c.now + 30*attendance.DayMillis,
@@ -153,8 +153,8 @@ func TestSignOutOutlastsAnExtensionThatTheListHasDropped(t *testing.T) {
 	}
 }
 
-// signOutAheadOfTime ends a session of user 1, lets the user sign in while the clock is two months ahead, and sets the
-// clock back. It returns the ended session.
+// signOutAheadOfTime ends a sign-in of user 1, lets the user sign in while the clock is two months ahead, and sets the
+// clock back. It returns the ended sign-in.
 func (c *client) signOutAheadOfTime() attendance.SignIn {
 	c.t.Helper()
 	ended := c.signIn(1)

@@ -12,7 +12,7 @@ import (
 // clock back, finish an upgrade, permit the deletion of old events, and verify that all nodes have the same history.
 
 // rotateSecret replaces a named secret. The previous value is kept, unless b.DropPrevious is set. Dropping the previous
-// secret of the login sessions also revokes all API tokens.
+// secret of the sign-ins also revokes all API tokens.
 func (a *applier) rotateSecret(b attendance.RotateSecret) (attendance.Outcome, error) {
 	old, ok, err := found(a.Secret(b.Name))
 	if err != nil {
@@ -124,7 +124,7 @@ func (a *applier) putWatermark(b attendance.PutWatermark) (attendance.Reason, er
 	case !known && len(watermarks) >= attendance.MaxTargets:
 		return attendance.TooMany, nil
 	}
-	// A mark may fall: a target that was restored from a backup needs its events again.
+	// A watermark may fall: a target that was restored from a backup needs its events again.
 	return attendance.NoReason, a.PutWatermark(b.Target, b.Seq)
 }
 

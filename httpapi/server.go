@@ -140,7 +140,7 @@ func (a *API) handle(routes router, r *auth.Request) error {
 	if r.IsFailover() && !route.Failover {
 		return auth.ErrOwnServer
 	}
-	// Note when the login session or the device was last active.
+	// Note when the sign-in or the device was last active.
 	if r.HasSignIn() {
 		a.activity.Note(r.SignIn(), attendance.MillisOf(r.Began))
 	}

@@ -10,11 +10,11 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// SignIn is a stored login session. A session's signed token is valid without a row. A row exists to show the session
-// in the user's list of devices, or to reject its token after a sign-out.
+// SignIn is a stored sign-in. A sign-in's signed token is valid without a row. A row exists to show the sign-in in the
+// user's list of devices, or to reject its token after a sign-out.
 type SignIn struct {
 	attendance.SignIn
-	Ended bool // the user has signed out of this session
+	Ended bool // the user has signed out of this sign-in
 }
 
 func (s *SignIn) fields() []any {
@@ -38,7 +38,7 @@ func (r *ReadTx) SignIn(user uint64, id attendance.SignInID) (SignIn, error) {
 // latest of theirs. It matters only after the clock was set back, which makes their tokens current again.
 const PastSignOuts attendance.SignInID = math.MaxUint64
 
-// IsSignedOut reports whether the user has signed out of a session. A session without a row counts as signed out if it
+// IsSignedOut reports whether the user has signed out of a sign-in. A sign-in without a row counts as signed out if it
 // may be one of the [PastSignOuts].
 func (r *ReadTx) IsSignedOut(s attendance.SignIn) (bool, error) {
 	stored, err := r.SignIn(s.UserID, s.ID)
@@ -74,7 +74,7 @@ func (t *Tx) PutSignIn(s SignIn) error {
 	return t.put(bucketSignIns, keyPair(s.UserID, uint64(s.ID)), attendance.EncodeRow(s.fields()...))
 }
 
-// DeleteSignIn deletes a stored session.
+// DeleteSignIn deletes a stored sign-in.
 func (t *Tx) DeleteSignIn(s SignIn) error {
 	return t.tx.Bucket(bucketSignIns).Delete(keyPair(s.UserID, uint64(s.ID)))
 }

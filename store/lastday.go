@@ -6,8 +6,8 @@ import "github.com/hadir-school/hadir/attendance"
 // which needs a quorum. Every read of a user therefore applies the last day itself, so that access also ends on time
 // during an outage.
 
-// SetNow sets the reader's time. The transaction judges last days by this time or by the replicated clock, whichever is
-// later. The state machine never calls it.
+// SetNow sets the reader's time. The transaction evaluates last days by this time or by the replicated clock, whichever
+// is later. The state machine never calls it.
 func (r *ReadTx) SetNow(now attendance.Millis) { r.now = now }
 
 // User returns a user, or ErrNotFound. A user whose last day has passed is inactive.

@@ -6,9 +6,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// A session is a continuous period of school or work, such as 07:00 to 14:15. A night session crosses midnight, so
-// "today" is not always the calendar day. This file finds the sessions that are running at a given time. Schedules
-// apply to the whole school (the site), to a group, or to one person.
+// A night session crosses midnight, so "today" is not always the calendar day. This file finds the sessions that are
+// running at a given time. Schedules apply to the whole school (the site), to a group, or to one person.
 
 // Nights is a set of running sessions that belong to a day other than the current calendar day. An example is Monday's
 // session from 22:00 to 06:00, on Tuesday at 01:00.

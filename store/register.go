@@ -192,7 +192,7 @@ func (g *Register) addEntered(u attendance.User, f *attendance.EvalInput) (err e
 	return nil
 }
 
-// factsFor returns the facts about the site and the given groups. Filtering them once here saves Judge from skipping
+// factsFor returns the facts about the site and the given groups. Filtering them once here saves Evaluate from skipping
 // the facts of other groups on each day.
 func (g *Register) factsFor(groups map[uint64]attendance.DaySet) []attendance.Fact {
 	if g.lastFacts != nil && maps.EqualFunc(groups, g.lastGroups, bothSet) {
@@ -277,7 +277,7 @@ func (g *Register) evaluatedDays(u attendance.User) (map[uint64]attendance.DaySe
 	return groups, nil
 }
 
-// sightings returns a user's records in the form that Judge needs. It includes all that were first seen in [from,
+// sightings returns a user's records in the form that Evaluate needs. It includes all that were first seen in [from,
 // until), and possibly some later ones.
 func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []attendance.Sighting, err error) {
 	r := g.tx

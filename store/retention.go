@@ -79,9 +79,9 @@ func (r *ReadTx) LastExpired(today attendance.Day) (seq uint64, err error) {
 	return seq, err
 }
 
-// EraseUser deletes a user's password, login sessions, phones, guardians, notices, guardian link and earlier totals,
-// the free text in the user's facts, the photos of the user's notes, and the values that are kept for an undo or
-// for closed months. It also hides the user's personal data in all events, until EraseEvents deletes it.
+// EraseUser deletes a user's password, sign-ins, phones, guardians, notices, guardian link and earlier totals, the free
+// text in the user's facts, the photos of the user's notes, and the values that are kept for an undo or for closed
+// months. It also hides the user's personal data in all events, until EraseEvents deletes it.
 func (t *Tx) EraseUser(id uint64) error {
 	signIns, err := t.SignIns(id)
 	if err != nil {

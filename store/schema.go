@@ -257,7 +257,7 @@ type Meta struct {
 	Users        uint64
 	Groups       uint64
 	Records      uint64 // attendance records, deleted ones included
-	SignInEpoch  uint64 // login sessions with a lower epoch are invalid
+	SignInEpoch  uint64 // sign-ins with a lower epoch are invalid
 }
 
 // History returns the name of the state's history, the sequence of events since the last restore or recovery.

@@ -12,7 +12,7 @@ import (
 // power cut, they are Unknown instead of Absent. In a closed month, the signed report decides.
 //
 // An attendance code, also called a letter, is a result such as Present or Absent. Each session of a day, such as the
-// morning, has its own code. To judge a user is to compute those codes.
+// morning, has its own code.
 //
 // A Turnouts computes a group's turnout on demand, at most once per day, and is valid as long as its transaction. It
 // checks no permissions. A pupil's result reveals nothing about classmates beyond their effect on that pupil's code.
@@ -35,7 +35,7 @@ type Turnouts struct {
 	registers map[attendance.DayRange]*Register    // loaders of people's data, by range
 	members   map[during][]uint64                  // by group
 	entered   map[during]attendance.EvalInput      // schedules by user; see ownTurnouts
-	evaluated map[uint64]evaluatedUser             // the users of the last call of Letters
+	evaluated map[uint64]evaluatedUser             // the users of the last call of Codes
 	counted   map[during]attendance.Turnouts       // results of Of
 	inAny     map[attendance.Day]bool              // results of workedInAnyClass
 	closings  map[during]attendance.Closing        // last signed report, by group and month; zero for an open month
@@ -125,7 +125,7 @@ func (t *Turnouts) Codes(users []uint64) ([]UserCodes, error) {
 	return all, nil
 }
 
-// markUnknown replaces Absent by Unknown in j.Letters wherever IsUnknown reports true.
+// markUnknown replaces Absent by Unknown in j.Codes wherever IsUnknown reports true.
 func (t *Turnouts) markUnknown(j *UserCodes) error {
 	for i, codes := range j.Codes {
 		for session, code := range codes {

@@ -19,7 +19,7 @@ type version struct {
 }
 
 // Principals identifies a version of the data that authenticates requests: users, device tokens, secrets, ended
-// sessions, the global session epoch and the settings of remote access. The store returns the same pointer until any of
+// sign-ins, the global sign-in epoch and the settings of remote access. The store returns the same pointer until any of
 // that data changes.
 type Principals struct {
 	NextUser    uint64 // all user ids are lower

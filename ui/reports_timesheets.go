@@ -31,7 +31,7 @@ type Timesheets struct {
 	UserID, GroupID uint64
 	View            string
 
-	// Previous and Next are the URLs of the adjacent periods. All leads to the sheet of each person, and Letters to the
+	// Previous and Next are the URLs of the adjacent periods. All leads to the sheet of each person, and Codes to the
 	// department's report of attendance codes. Each may be "".
 	Previous, Next, All, Codes string
 }

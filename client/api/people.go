@@ -78,8 +78,7 @@ func PeopleOf(all []User) (ids []uint64, err error) {
 	return ids, nil
 }
 
-// OnLeave returns the users who are sick, excused or away on official duty for some part of today. A session is a part
-// of the school day for which attendance is recorded.
+// OnLeave returns the users who are sick, excused or away on official duty for some part of today.
 func (c Client) OnLeave(ctx context.Context) (map[uint64]bool, error) {
 	type day struct {
 		UserID   uint64 `json:"user_id"`

@@ -64,7 +64,7 @@ type Balancer struct {
 	nodes []*node    // replaced as a whole, so a request can keep using its copy
 }
 
-// New returns a Front for the nodes, which are serving and up at first.
+// New returns a Balancer for the nodes, which are serving and up at first.
 func New(cfg Config) *Balancer {
 	cfg.RetryTimeout = cmp.Or(cfg.RetryTimeout, 4*time.Second)
 	cfg.ProbeEvery = cmp.Or(cfg.ProbeEvery, 250*time.Millisecond)

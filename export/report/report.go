@@ -47,7 +47,7 @@ func Database(target, node string) string { return strings.ReplaceAll(target, No
 // Status is the state of a target as one node sees it.
 type Status struct {
 	Node      string // the node whose view this is; set only in a list of the whole cluster
-	Target    string // URL without user, password and options, or the name of a webhook's mark
+	Target    string // URL without user, password and options, or the name of a webhook's stored watermark
 	Kind      Kind
 	State     State
 	Connected bool

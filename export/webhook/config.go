@@ -25,8 +25,8 @@ type Hook struct {
 const (
 	maxHooks  = 8
 	minSecret = 16
-	// WatermarkPrefix and a hook's name form the name of its mark, the delivery position in the replicated state. The
-	// prefix separates these marks from those of SQL exports.
+	// WatermarkPrefix and a hook's name form the name of its watermark, the delivery position in the replicated state.
+	// The prefix separates these watermarks from those of SQL exports.
 	WatermarkPrefix = "webhook:"
 	// JobKind is the kind of the jobs in which 0.8.0 kept refused events. Redis may still contain some.
 	JobKind = "webhook"

@@ -2,7 +2,7 @@
 // to is signed and posted to the hook's URL at least once.
 //
 // All nodes must have the same hook configuration, but only the leader delivers. As with SQL exports, a replicated
-// mark records each hook's progress, and a new leader resumes from that mark.
+// watermark records each hook's progress, and a new leader resumes from that watermark.
 //
 // # Request format
 //
@@ -23,13 +23,13 @@
 //   - After any other status, or ten seconds without a response, the same event is retried with a backoff of up to a
 //     minute, and later events wait. Each hook has its own goroutine, so the other hooks continue.
 //   - An administrator can skip the event for which a hook waits; see [Hooks.Skip].
-//   - After a leader change, the events after the last mark are delivered again. Receivers deduplicate them by id.
-//   - After a restore, a hook resumes from the mark in the backup. A restored copy delivers nothing until an
+//   - After a leader change, the events after the last watermark are delivered again. Receivers deduplicate them by id.
+//   - After a restore, a hook resumes from the watermark in the backup. A restored copy delivers nothing until an
 //     administrator confirms it.
 //
 // # Invariants
 //
-//   - The mark advances past an event only if the event was delivered, skipped, or filtered out.
+//   - The watermark advances past an event only if the event was delivered, skipped, or filtered out.
 //   - Events are delivered in order.
 //   - Requests follow no redirects and use no proxies, and at most 64 KiB of a response is read. Only hooks marked as
 //     private may connect to non-public addresses.

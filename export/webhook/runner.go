@@ -16,8 +16,8 @@ import (
 )
 
 // runner delivers events to one webhook while this node is the leader. It keeps its position in memory, and regularly
-// stores it in the replicated state as the hook's mark, from which the next leader resumes. A mark that is ahead
-// of the position means that an administrator has skipped an event.
+// stores it in the replicated state as the hook's watermark, from which the next leader resumes. A watermark that is
+// ahead of the position means that an administrator has skipped an event.
 //
 // A position is valid only within one history. A restore from a backup begins a new history, in which the same sequence
 // number (seq) may belong to another event.
@@ -26,13 +26,13 @@ import (
 type runner struct {
 	cfg    *Config
 	sender *sender
-	target string // name of the mark
+	target string // name of the watermark
 
 	leads    bool   // begin has run, and neither the term nor the history has changed since
 	term     uint64 // term in which begin ran
 	epoch    string // identifies the history that pos belongs to
 	pos      uint64 // every event up to this seq was delivered, skipped, or not wanted
-	stored   uint64 // value of the mark
+	stored   uint64 // value of the watermark
 	storedAt time.Time
 	sending  uint64        // seq of the event whose delivery has begun, and not succeeded yet; 0 for none
 	pause    time.Duration // the current backoff after failures
@@ -71,7 +71,7 @@ func (r *runner) wait(ctx context.Context, d time.Duration) {
 	}
 }
 
-// isSkipped reports whether the mark is ahead of pos. It leaves a read error to the next step.
+// isSkipped reports whether the watermark is ahead of pos. It leaves a read error to the next step.
 func (r *runner) isSkipped(ctx context.Context) bool {
 	var stored uint64
 	_, err := r.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
@@ -116,7 +116,7 @@ func (r *runner) step(ctx context.Context) time.Duration {
 	if err != nil {
 		return r.failed(err)
 	}
-	if !r.leads { // next has found a new history, so the next step must read the mark again.
+	if !r.leads { // next has found a new history, so the next step must read the watermark again.
 		return minPause
 	}
 
@@ -128,7 +128,7 @@ func (r *runner) step(ctx context.Context) time.Duration {
 			return r.failed(err)
 		}
 		r.settled(e.Seq)
-		// mark clears r.leads if the term or the history has changed.
+		// storeWatermark clears r.leads if the term or the history has changed.
 		if r.storeWatermark(ctx); !r.leads {
 			return minPause
 		}
@@ -152,7 +152,7 @@ func (r *runner) leading() bool {
 	return r.leads
 }
 
-// begin reads the mark. A new hook begins with the next event, and gets a mark.
+// begin reads the watermark. A new hook begins with the next event, and gets a watermark.
 func (r *runner) begin(ctx context.Context, term uint64) error {
 	known := false
 	var at uint64
@@ -228,7 +228,7 @@ func (r *runner) refuseCopy(tx *store.ReadTx) error {
 }
 
 // isSameHistory reports whether pos still belongs to the current history. If it does not, the runner must begin again,
-// because a restore replaces both the history and the mark.
+// because a restore replaces both the history and the watermark.
 func (r *runner) isSameHistory(tx *store.ReadTx) bool {
 	r.leads = r.leads && tx.Meta().History() == r.epoch
 	return r.leads
@@ -267,8 +267,8 @@ func (r *runner) failed(err error) time.Duration {
 	return r.pause
 }
 
-// storeWatermark stores pos as the hook's mark, at most once per storeEvery. It never stores a position from an earlier
-// history, because the hook would then skip new events.
+// storeWatermark stores pos as the hook's watermark, at most once per storeEvery. It never stores a position from an
+// earlier history, because the hook would then skip new events.
 func (r *runner) storeWatermark(ctx context.Context) {
 	now := r.cfg.Clock.Now()
 	if r.pos == r.stored || now.Sub(r.storedAt) < storeEvery/time.Duration(r.cfg.Pace) {
@@ -292,7 +292,7 @@ func (r *runner) storeWatermark(ctx context.Context) {
 	r.stored = r.pos
 }
 
-// putWatermark stores the mark of a hook.
+// putWatermark stores the watermark of a hook.
 func (c *Config) putWatermark(ctx context.Context, target string, seq uint64) error {
 	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
 	defer cancel()

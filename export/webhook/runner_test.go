@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// hourlyClock advances by an hour with each reading, so that a mark is always due.
+// hourlyClock advances by an hour with each reading, so that a watermark is always due.
 type hourlyClock struct {
 	clock.System
 	now time.Time
@@ -35,7 +35,7 @@ func manualLeader(t *testing.T, e *endpoint) (*member, *runner) {
 	return a, a.hooks.runners[0]
 }
 
-// restoredHistory returns a history with another epoch and a mark from the backup.
+// restoredHistory returns a history with another epoch and a watermark from the backup.
 func restoredHistory(t *testing.T, stored uint64, subjects ...string) *history {
 	t.Helper()
 	h := newHistory(t)
@@ -53,7 +53,7 @@ func restoredHistory(t *testing.T, stored uint64, subjects ...string) *history {
 	return h
 }
 
-// setWatermark changes a mark as another node does.
+// setWatermark changes a watermark as another node does.
 func (h *history) setWatermark(m attendance.PutWatermark) {
 	h.t.Helper()
 	o, err := h.apply(attendance.Command{Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: "b", Body: m})
@@ -74,7 +74,7 @@ func (m *member) failProposals(err error) {
 	m.proposeError = err
 }
 
-// The position in the old history must not become a mark in the new one.
+// The position in the old history must not become a watermark in the new one.
 func TestRestoreBetweenDeliveries(t *testing.T) {
 	e := newEndpoint(t)
 	a, r := manualLeader(t, e)
@@ -150,7 +150,7 @@ func TestNewTermContinuesFromMark(t *testing.T) {
 	}
 }
 
-// The number of marks is limited. A new hook reports why it cannot begin; one that has begun continues.
+// The number of watermarks is limited. A new hook reports why it cannot begin; one that has begun continues.
 func TestRejectedMarkIsRetried(t *testing.T) {
 	e := newEndpoint(t)
 	a, r := manualLeader(t, e)

@@ -129,7 +129,7 @@ func (h *Hooks) Run(ctx context.Context) {
 }
 
 // Skip makes a hook continue after the event seq, which must be its Status.FailedSeq. It works on any node, because it
-// only moves the hook's mark, which the leader follows.
+// only moves the hook's watermark, which the leader follows.
 func (h *Hooks) Skip(ctx context.Context, hook string, seq uint64) error {
 	if err := h.cfg.putWatermark(ctx, WatermarkPrefix+hook, seq); err != nil {
 		return fmt.Errorf("skip event %d of webhook %s: %w", seq, hook, err)
@@ -158,7 +158,7 @@ func (h *Hooks) localStatus(ctx context.Context) (all []Status, err error) {
 		watermarks, newest := tx.Watermarks(), tx.Meta().Seq
 		for _, r := range h.runners {
 			s := r.status()
-			// The mark is ahead if this node is not delivering, or directly after a skip.
+			// The watermark is ahead if this node is not delivering, or directly after a skip.
 			s.advance(watermarks[r.target])
 			s.Name, s.Place, s.Node = r.sender.hook.Name, r.sender.hook.place(), h.cfg.Cluster.Name()
 			s.Kinds = []string{}

@@ -41,7 +41,7 @@ type attempt struct {
 	browser attendance.SignInID // only for the account's own browsers
 
 	// These fields are set only for an untrusted client; see [attempt.isStranger].
-	epoch  uint64 // of the user's sessions, so that a new password starts with new counts
+	epoch  uint64 // of the user's sign-ins, so that a new password starts with new counts
 	wasOwn bool   // the browser was the account's own in an earlier epoch
 }
 

@@ -103,8 +103,8 @@ type account struct {
 	guessable bool              // the submitted password is easy to guess
 	refused   bool              // the submitted password counts as wrong, because it is guessable
 	exposed   bool              // the request may come from the internet
-	secret    attendance.Secret // signs session tokens
-	global    uint64            // epoch of all sessions; it rises when all users are signed out
+	secret    attendance.Secret // signs sign-in tokens
+	global    uint64            // epoch of all sign-ins; it rises when all users are signed out
 }
 
 // readAccount returns the account of the user that find returns. text is the submitted password. If find returns
@@ -146,8 +146,8 @@ func (acc *account) readPassword(tx *store.ReadTx, text string) error {
 	return nil
 }
 
-// attemptBy returns the attempt that a request on the account counts as. earlier is the browser's last session, or
-// zero. A browser that has signed in to the account is the account's own, until all sessions of the user are ended, for
+// attemptBy returns the attempt that a request on the account counts as. earlier is the browser's last sign-in, or
+// zero. A browser that has signed in to the account is the account's own, until all sign-ins of the user are ended, for
 // example by a new password.
 func (acc account) attemptBy(r *web.Request, earlier access.Claims) attempt {
 	at := attempt{source: source{outside: r.IsOutside, exposed: acc.exposed}, user: acc.user.ID}
@@ -164,7 +164,7 @@ func (acc account) attemptBy(r *web.Request, earlier access.Claims) attempt {
 	return at
 }
 
-// SignIn checks a password and starts a session, which it also stores in the browser. login is an email address or
+// SignIn checks a password and starts a sign-in, which it also stores in the browser. login is an email address or
 // another identifier of the user. An unknown login gets the same response as a wrong password, and takes as long.
 func (a *Authenticator) SignIn(r *web.Request, login, password string) (SignIn, error) {
 	return a.SignInOnly(r, 0, login, password)

@@ -14,8 +14,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file identifies the caller of each request from a cookie or a bearer token, and starts the login session after a
-// sign-in. A session is a signed token, so any node can check it without asking another node.
+// This file identifies the caller of each request from a cookie or a bearer token, and issues the token of a new
+// sign-in. A sign-in is a signed token, so any node can check it without asking another node.
 
 const cookieName = "hadir_session"
 
@@ -63,7 +63,7 @@ func (a *Authenticator) Admit(r *web.Request, route *Route) (*access.Caller, err
 	return c, a.checkRate(r, route, c)
 }
 
-// credentialOf returns the session token or the secret that a request presents. inCookie reports whether it is the
+// credentialOf returns the sign-in token or the secret that a request presents. inCookie reports whether it is the
 // credential of a cookie, and ok is false if the request presents none.
 func (a *Authenticator) credentialOf(r *web.Request, route *Route) (token string, inCookie, ok bool, err error) {
 	if r.IsFailover() {
@@ -98,7 +98,7 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*access.Caller, er
 	if r.IsOutside && (c.APIToken != 0 || !admitsUser(r, c.User, c.HasTemporaryPassword)) {
 		return nil, access.ErrNoSignIn
 	}
-	// A cookie may contain only a session, or the secret of a browser that was paired as a device, such as a kiosk.
+	// A cookie may contain only a sign-in, or the secret of a browser that was paired as a device, such as a kiosk.
 	if inCookie && (c.APIToken != 0 || c.Device != nil && !c.Device.Scope.NeedsPairing()) {
 		return nil, access.ErrNoSignIn
 	}
@@ -108,8 +108,8 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*access.Caller, er
 	return c, nil
 }
 
-// checkSignIn returns access.ErrNoSignIn if the session was opened with a guessable password, and the request may
-// come from the internet; see home.CheckSignIn. Most sessions need no read.
+// checkSignIn returns access.ErrNoSignIn if the sign-in was opened with a guessable password, and the request may come
+// from the internet; see home.CheckSignIn. Most sign-ins need no read.
 func (a *Authenticator) checkSignIn(r *web.Request, c *access.Caller) error {
 	if !c.MayBeGuessed() {
 		return nil
@@ -118,7 +118,7 @@ func (a *Authenticator) checkSignIn(r *web.Request, c *access.Caller) error {
 	return err
 }
 
-// SignIn is a new login session, with the signed token that identifies it.
+// SignIn is a new sign-in, with the signed token that identifies it.
 type SignIn struct {
 	Token   string
 	User    attendance.User
@@ -127,7 +127,7 @@ type SignIn struct {
 	MustChangePassword bool
 }
 
-// startSignIn returns a new session, and stores it in the browser.
+// startSignIn returns a new sign-in, and stores it in the browser.
 func (a *Authenticator) startSignIn(r *web.Request, acc account) (SignIn, error) {
 	id, err := access.NewSignInID(a.Rand, access.SignInFlags{IsGuessable: acc.guessable, FromOutside: r.IsOutside})
 	if err != nil {
@@ -148,7 +148,7 @@ func (a *Authenticator) startSignIn(r *web.Request, acc account) (SignIn, error)
 	s.MustChangePassword = acc.temporary || acc.guessable
 	setCookie(r, cookieName, s.Token, "/", access.SignInLife(acc.user))
 	setCookie(r, browserCookie, c.Sign(browserKey(acc.secret)), "/", maxCookieLife)
-	// Add the session to the user's list of devices in the background. The token is already valid.
+	// Add the sign-in to the user's list of devices in the background. The token is already valid.
 	if a.admitToQueue(c.User, attendance.OpListSignIn) {
 		a.signInQueue.ListSignIn(listed)
 	}
@@ -156,15 +156,15 @@ func (a *Authenticator) startSignIn(r *web.Request, acc account) (SignIn, error)
 }
 
 // browserCookie marks a browser that has signed in before, so that its failed sign-ins are counted separately; see
-// attempt.go. It contains the claims of the last session, and outlives that session. It is signed with a different key
-// than session tokens, so it cannot be used as one.
+// attempt.go. It contains the claims of the last sign-in, and outlives that sign-in. It is signed with a different key
+// than sign-in tokens, so it cannot be used as one.
 const browserCookie = "hadir_browser"
 
 func browserKey(secret attendance.Secret) []byte {
 	return access.Signature(secret.Value, []byte(browserCookie))
 }
 
-// earlierSignIn returns the last session of the browser, or zero claims.
+// earlierSignIn returns the last sign-in of the browser, or zero claims.
 func earlierSignIn(r *web.Request, secret attendance.Secret) access.Claims {
 	cookie, err := r.HTTP.Cookie(browserCookie)
 	if err != nil {
@@ -182,7 +182,7 @@ func setCookie(r *web.Request, name, value, path string, life time.Duration) {
 	r.SetCookie(http.Cookie{Name: name, Value: value, Path: path, MaxAge: int(life / time.Second)})
 }
 
-// DropCookie deletes the session of the browser.
+// DropCookie deletes the sign-in of the browser.
 func DropCookie(r *web.Request) {
 	r.SetCookie(http.Cookie{Name: cookieName, Path: "/", Expires: time.Unix(1, 0), MaxAge: -1})
 }

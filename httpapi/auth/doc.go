@@ -1,5 +1,5 @@
 // Package auth authenticates HTTP requests. It handles sign-in, cookies, tickets and rate limits. Package access
-// defines permissions, and lists and revokes sessions.
+// defines permissions, and lists and revokes sign-ins.
 //
 // A node has two listeners for people. The ordinary listener serves the school's network. The outside listener receives
 // requests from the internet through a tunnel. "Outside" always refers to that listener, and a visitor is one of its

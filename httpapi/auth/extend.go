@@ -9,17 +9,17 @@ import (
 )
 
 const (
-	// extendWithin is how close to its expiry a session must be to get extended. It is longer than a usual school
-	// holiday, so a session that was used just before the holiday outlasts it.
+	// extendWithin is how close to its expiry a sign-in must be to get extended. It is longer than a usual school
+	// holiday, so a sign-in that was used just before the holiday outlasts it.
 	extendWithin = 15 * 24 * time.Hour
 	// extendBudget bounds how long a page waits for the leader. The next visit tries again.
 	extendBudget = time.Second
 )
 
-// Extend stores a new token in a browser whose session nears its end, so that a daily user stays signed in. The old
+// Extend stores a new token in a browser whose sign-in nears its end, so that a daily user stays signed in. The old
 // token stays valid until it expires, because the response with the new token may be lost.
 //
-// Sessions of administrators are not extended, nor are sessions whose password is temporary, is easy to guess, or was
+// Sign-ins of administrators are not extended, nor are sign-ins whose password is temporary, is easy to guess, or was
 // never checked for that. A bearer token cannot be extended, because the new token is sent in a cookie.
 func (a *Authenticator) Extend(r *Request) error {
 	_, isBearer, _ := credentials(r.HTTP)

@@ -26,7 +26,7 @@ import (
 //     A list of origins could not replace it, because a server has many names: its IP addresses, its host name and the
 //     school's domain. A user who forges the header Host gets a tag for another origin, but only her own token with it.
 //   - The failover token is the cookie's credential, encrypted and bound to the page's origin. JavaScript can read it,
-//     so it works only on routes with Route.Failover. It ends with the session or the pairing that it contains.
+//     so it works only on routes with Route.Failover. It ends with the sign-in or the pairing that it contains.
 //
 // Both derive from the cluster key, so every server checks them without a quorum.
 

@@ -69,7 +69,7 @@ func (r *Request) LacksFamilyCookie() bool {
 // IsFamily reports whether the route is one of the pages of guardians.
 func (r Route) IsFamily() bool { return r.Access.Reach[access.Guardian] != access.None }
 
-// admitFamily identifies the caller of a route below FamilyPath. It ignores sessions and tokens, as all other routes
+// admitFamily identifies the caller of a route below FamilyPath. It ignores sign-ins and tokens, as all other routes
 // ignore the cookies of guardians.
 func (a *Authenticator) admitFamily(r *web.Request, route *Route) (*access.Caller, error) {
 	// With no-referrer, browsers would send the origin of a form as null.

@@ -73,8 +73,8 @@ func (l *rateLimiter[K]) take(now time.Time, who K, by limit) (wait time.Duratio
 	return 0
 }
 
-// rescueRate is the extra rate that each session has on the routes marked Route.Rescue, after its user has reached the
-// rate limit. The user can thus still sign out a thief who floods the server from a stolen session.
+// rescueRate is the extra rate that each sign-in has on the routes marked Route.Rescue, after its user has reached the
+// rate limit. The user can thus still sign out a thief who floods the server from a stolen sign-in.
 var rescueRate = limit{burst: 1, every: time.Second}
 
 // checkRate refuses a request that comes too soon. Reading has no limit.
@@ -96,17 +96,17 @@ func (a *Authenticator) checkRate(r *web.Request, route *Route, c *access.Caller
 	return rateLimited(wait, "This account sends too many requests. Nothing was done. Wait before the next one.")
 }
 
-// queueRate keeps one user from filling the log, or the session queue, which replicates sign-ins and sign-outs in the
+// queueRate keeps one user from filling the log, or the sign-in queue, which replicates sign-ins and sign-outs in the
 // background. Sign-ins and sign-outs count separately.
 var queueRate = limit{burst: 20, every: time.Minute}
 
-// queueUse is the rate limit key for the commands of one kind that a user adds to the session queue.
+// queueUse is the rate limit key for the commands of one kind that a user adds to the sign-in queue.
 type queueUse struct {
 	user uint64
 	op   attendance.Op
 }
 
-// admitToQueue counts a command of a user, and reports whether it may enter the session queue.
+// admitToQueue counts a command of a user, and reports whether it may enter the sign-in queue.
 func (a *Authenticator) admitToQueue(user uint64, op attendance.Op) bool {
 	if a.queueUses.take(a.Clock.Now(), queueUse{user, op}, queueRate) > 0 {
 		a.Log.Info("cannot replicate a sign-in or sign-out: too many of one user", "command", op, "user", user)

@@ -55,9 +55,9 @@ func (r *Route) IsOpenTo(req *web.Request) bool {
 	return r.Outside == OpenToAll && req.Home.IsOpen
 }
 
-// admitsUser reports whether a user may sign in or use a session on the listener that received the request. The outside
+// admitsUser reports whether a user may sign in or use a sign-in on the listener that received the request. The outside
 // listener admits only teachers and pupils, and only after they have chosen their own password. All other users get the
-// same responses as for a wrong password or an ended session, so that their credentials cannot be tested from the
+// same responses as for a wrong password or an ended sign-in, so that their credentials cannot be tested from the
 // internet.
 func admitsUser(r *web.Request, u attendance.User, hasTemporaryPassword bool) bool {
 	isMember := u.Role == attendance.Student || u.Role == attendance.Teacher

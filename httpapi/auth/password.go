@@ -15,8 +15,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file changes and confirms the password of a user who is signed in. A change ends all of the user's sessions, so
-// users who change their own password get a new session.
+// This file changes and confirms the password of a user who is signed in. A change ends all of the user's sign-ins, so
+// users who change their own password get a new sign-in.
 
 // Hash returns the hash of a new password, or "" for "". Only a few passwords are hashed at a time, so it may wait.
 func (a *Authenticator) Hash(ctx context.Context, text string) (hash string, err error) {
@@ -32,12 +32,12 @@ func (a *Authenticator) Hash(ctx context.Context, text string) (hash string, err
 	return hash, orOverloaded(err)
 }
 
-// errWrongCurrent means that the caller's current password was wrong. Its status is not 401, because the session is
+// errWrongCurrent means that the caller's current password was wrong. Its status is not 401, because the sign-in is
 // still valid.
 var errWrongCurrent = problem.New(problem.CodeWrongPassword, "Nothing was changed.")
 
-// SetPassword changes a password and ends all sessions of the user. key is the idempotency key. For the caller's own
-// password it returns a new session, or the zero SignIn if this node cannot create that session yet.
+// SetPassword changes a password and ends all sign-ins of the user. key is the idempotency key. For the caller's own
+// password it returns a new sign-in, or the zero SignIn if this node cannot create that sign-in yet.
 func (a *Authenticator) SetPassword(r *Request, key string, change people.PasswordChange) (SignIn, error) {
 	if change.Current != nil {
 		if err := a.confirm(r, change.User, *change.Current); err != nil {
@@ -105,7 +105,7 @@ func (a *Authenticator) accountOf(r *Request, id uint64, text string) (account, 
 	return a.readAccount(r.Context(), r.Request, text, cluster.Read{}, find)
 }
 
-// ConfirmPassword checks the password of the caller again, before an action that a stolen session must not allow.
+// ConfirmPassword checks the password of the caller again, before an action that a stolen sign-in must not allow.
 func (a *Authenticator) ConfirmPassword(r *Request, text string) error {
 	if !r.HasSignIn() {
 		return access.ErrNeedsSignIn
@@ -129,9 +129,9 @@ func (a *Authenticator) confirm(r *Request, id uint64, text string) error {
 	return err
 }
 
-// renew starts a new session after a change of the caller's password has ended all their sessions. Ending all sessions
-// of a user advances the user's session epoch. The new session gets the epoch from the event of this change, not the
-// latest epoch, so a later change ends this session too.
+// renew starts a new sign-in after a change of the caller's password has ended all their sign-ins. Ending all sign-ins
+// of a user advances the user's sign-in epoch. The new sign-in gets the epoch from the event of this change, not the
+// latest epoch, so a later change ends this sign-in too.
 func (a *Authenticator) renew(r *Request, text string, result cluster.Result) (SignIn, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), a.Budget)
 	defer cancel()

@@ -28,13 +28,13 @@ type Route struct {
 	Page bool
 	// Part marks a route that returns an HTML fragment, which replaces a part of an open page.
 	Part bool
-	// Ticket allows a ticket, a single-use credential for a WebSocket, in the query instead of a session token.
+	// Ticket allows a ticket, a single-use credential for a WebSocket, in the query instead of a sign-in token.
 	Ticket bool
 	// Failover opens the route to the pages of the school's other servers. Their credential can be read by JavaScript,
 	// so the route must neither hand out a wider credential nor change accounts or settings.
 	Failover bool
-	// Rescue marks a route with which a user can end sessions, such as signing out or changing the password. It stays
-	// available when a thief with a stolen session has used up the user's rate limit.
+	// Rescue marks a route with which a user can end sign-ins, such as signing out or changing the password. It stays
+	// available when a thief with a stolen sign-in has used up the user's rate limit.
 	Rescue bool
 	// CheckIn marks a route that takes check-ins. Its reads never wait for earlier writes.
 	CheckIn bool

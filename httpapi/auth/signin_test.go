@@ -56,7 +56,7 @@ func (s school) request() *web.Request {
 	return config.NewRequest(httptest.NewRecorder(), r, func(int) error { return nil })
 }
 
-// wantRefused checks that a sign-in starts no session, and fails with one of the errors.
+// wantRefused checks that an attempt starts no sign-in, and fails with one of the errors.
 func (s school) wantRefused(text string, want ...error) {
 	s.T.Helper()
 	r := s.request()
@@ -95,7 +95,7 @@ func TestSignInFailsWithDamagedRows(t *testing.T) {
 	}
 }
 
-// A session id without marks is from release 0.4.0, which did not check whether a password is guessable.
+// A sign-in id without marks is from release 0.4.0, which did not check whether a password is guessable.
 func TestUncheckedSignInIsRefusedUnderEachFault(t *testing.T) {
 	t.Parallel()
 	schooltest.EachFault(t, func(base *schooltest.School, inject func(func())) {

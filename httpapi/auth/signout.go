@@ -9,15 +9,15 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// This file lists and ends login sessions. Package access ends the session in the replicated state, and the methods
-// here also delete the browser's cookie. A parameter named key is the request's idempotency key.
+// This file lists and ends sign-ins. Package access ends the sign-in in the replicated state, and the methods here also
+// delete the browser's cookie. A parameter named key is the request's idempotency key.
 
 // SignIns returns the valid sign-ins of a user. The current one is named after the browser of the request.
 func (r *Request) SignIns(s *access.Scope, user uint64) ([]access.ListedSignIn, error) {
 	return r.Caller.SignIns(s, user, deviceName(r.HTTP.UserAgent()))
 }
 
-// EndSignIn ends one session of a user. It deletes the cookie if the caller's own session has ended.
+// EndSignIn ends one sign-in of a user. It deletes the cookie if the caller's own sign-in has ended.
 func (r *Request) EndSignIn(key string, user uint64, id string) error {
 	own, err := r.Caller.EndSignIn(r.Context(), key, user, id)
 	if own && err == nil {
@@ -26,10 +26,10 @@ func (r *Request) EndSignIn(key string, user uint64, id string) error {
 	return err
 }
 
-// SignOut ends the caller's session, and deletes the cookie.
+// SignOut ends the caller's sign-in, and deletes the cookie.
 func (r *Request) SignOut(key string) error { return r.signOut(key, r.Caller.SignOut) }
 
-// SignOutEverywhere ends all sessions of the caller, and deletes the cookie.
+// SignOutEverywhere ends all sign-ins of the caller, and deletes the cookie.
 func (r *Request) SignOutEverywhere(key string) error {
 	return r.signOut(key, r.Caller.SignOutEverywhere)
 }
@@ -43,7 +43,7 @@ func (r *Request) signOut(key string, end func(ctx context.Context, key string) 
 }
 
 // SignOutBrowser signs a browser out, and never fails, because the next person may be waiting to use that browser.
-// Without a quorum it still deletes the cookie, and this node ends the session later.
+// Without a quorum it still deletes the cookie, and this node ends the sign-in later.
 func (a *Authenticator) SignOutBrowser(r *Request) {
 	DropCookie(r.Request)
 	if r.Caller == nil {

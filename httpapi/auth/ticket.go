@@ -11,11 +11,11 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// A ticket replaces the session token in the URL of one WebSocket connection. An API client that runs in a browser and
+// A ticket replaces the sign-in token in the URL of one WebSocket connection. An API client that runs in a browser and
 // uses a bearer token needs a ticket, because it cannot set headers on a WebSocket. A ticket is valid once and for a
 // short time, because proxies log URLs.
 //
-// A ticket is random bytes and the name of the node that created it. Only that node keeps the session, and any other
+// A ticket is random bytes and the name of the node that created it. Only that node keeps the sign-in, and any other
 // node redeems the ticket there. So one node decides about each ticket, by its own clock and without a quorum.
 const (
 	ticketLife       = 30 * time.Second
@@ -48,11 +48,11 @@ type tickets struct {
 
 type ticket struct {
 	user  uint64
-	token string // the session token for which the ticket stands
+	token string // the sign-in token for which the ticket stands
 	until time.Time
 }
 
-// NewTicket returns a ticket for the caller's session, and the time at which the ticket expires.
+// NewTicket returns a ticket for the caller's sign-in, and the time at which the ticket expires.
 func (a *Authenticator) NewTicket(r *Request) (name string, until time.Time, err error) {
 	b, err := access.RandomBytes(a.Rand, ticketBytes)
 	if err != nil {
@@ -65,7 +65,7 @@ func (a *Authenticator) NewTicket(r *Request) (name string, until time.Time, err
 	return name, until, nil
 }
 
-// redeemTicket returns the session token of a ticket from any node, once.
+// redeemTicket returns the sign-in token of a ticket from any node, once.
 func (a *Authenticator) redeemTicket(ctx context.Context, name string) (token string, _ error) {
 	b, err := base64.RawURLEncoding.DecodeString(name)
 	if err != nil || len(b) <= ticketBytes {
@@ -92,7 +92,7 @@ func (a *Authenticator) redeemTicket(ctx context.Context, name string) (token st
 	return string(answer), nil
 }
 
-// answerTicket redeems a ticket of this node. The answer is the session token, or empty for an invalid ticket.
+// answerTicket redeems a ticket of this node. The answer is the sign-in token, or empty for an invalid ticket.
 func (a *Authenticator) answerTicket(_ context.Context, name []byte) ([]byte, error) {
 	return []byte(a.tickets.redeem(a.Clock.Now(), string(name))), nil
 }
@@ -117,7 +117,7 @@ func (t *tickets) add(now time.Time, name string, k ticket) bool {
 	return true
 }
 
-// redeem returns the session token of a ticket, once. It returns "" for an invalid ticket.
+// redeem returns the sign-in token of a ticket, once. It returns "" for an invalid ticket.
 func (t *tickets) redeem(now time.Time, name string) (token string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -14,7 +14,7 @@ import (
 )
 
 // This file contains the page on which users see their own attendance: a month's calendar, their leave notes, and their
-// check-ins. An attendance code is the result for one session of a day, such as present, late or sick. A Verdict
+// check-ins. An attendance code is the result for one session of a day, such as present, late or sick. A DayResult
 // contains one day's results (Marks), one for each session.
 
 func (s *Site) historyRoutes() []auth.Route {

@@ -144,7 +144,7 @@ func (s *Site) addInvitation(tx *access.Scope, d *ui.Summons) error {
 }
 
 // fillSummons copies the letter into d. NIS and NISN are the pupil's school and national numbers, and NIP is a signer's
-// civil servant number. letter.Judged contains the days whose attendance was evaluated.
+// civil servant number. letter.Evaluated contains the days whose attendance was evaluated.
 func fillSummons(d *ui.Summons, letter risk.Summons, lang ui.Lang) {
 	u := letter.Pupil
 	d.Name = u.Name

@@ -12,8 +12,8 @@ import (
 )
 
 // This file serves GET /days: the attendance code of each person for each session of a day, such as present, late or
-// sick. A session is a part of the school day, such as the morning. The codes are computed ("judged") on each request,
-// and can change with time alone: a pupil who has not come yet becomes absent.
+// sick. The codes are computed on each request, and can change with time alone: a pupil who has not come yet
+// becomes absent.
 
 // daysJSON is a page of days. NextChangeAt is the earliest such change on the page, so that a client knows when to ask
 // again. Incomplete lists the reasons why check-ins may be missing.

@@ -17,8 +17,7 @@ import (
 
 // A recap is the attendance report for a month or a semester, with one sheet for each group and one row for each
 // person. Closing a month stores its results as a numbered revision. A session is "not taken" if its attendance is
-// unknown. (A session is a part of the school day, such as the morning.) The field incomplete lists the reasons why
-// check-ins may be missing.
+// unknown. The field incomplete lists the reasons why check-ins may be missing.
 
 type recapJSON struct {
 	Items []sheetJSON `json:"items"`
@@ -173,7 +172,7 @@ func jsonSheet(printed recap.Sheet) sheetJSON {
 	return out
 }
 
-// jsonCodes returns the attendance codes (letters) of each day's sessions.
+// jsonCodes returns the attendance codes of each day's sessions.
 func jsonCodes(days []attendance.DayCodes) [][]string {
 	out := make([][]string, len(days))
 	for i, day := range days {

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/access/password"
 )
 
-// This file serves sign-in sessions: signing in and out, listing and ending a user's sessions, and stream tickets.
+// This file serves signing in and out, listing and ending a user's sign-ins, and stream tickets.
 
 type signInJSON struct {
 	Token     string   `json:"token,omitempty"`
@@ -116,7 +116,7 @@ type ticketJSON struct {
 	NodeID    string   `json:"node_id"`
 }
 
-// postTicket returns a short-lived ticket, which a client puts in the URL of the WebSocket instead of its session
+// postTicket returns a short-lived ticket, which a client puts in the URL of the WebSocket instead of its sign-in
 // token.
 func (a *API) postTicket(r *auth.Request) error {
 	name, until, err := a.Auth.NewTicket(r)

@@ -22,8 +22,8 @@ const (
 
 // place is a backup folder that an administrator has chosen, often on a USB disk. The zero place is the default folder.
 //
-// The folder contains an empty marker file with the random name Mark. If the disk is unplugged or replaced, the marker
-// is missing, so the backup fails instead of going to the wrong disk.
+// The folder contains an empty marker file with the random name Marker. If the disk is unplugged or replaced, the
+// marker is missing, so the backup fails instead of going to the wrong disk.
 type place struct {
 	Dir    string `json:"dir,omitempty"`
 	Marker string `json:"mark,omitempty"`
@@ -75,7 +75,7 @@ func newPlace(parent, dataDir string, rand io.Reader) (place, error) {
 // abandon removes the marker file of a place that is no longer used.
 func (p place) abandon() {
 	if p.Dir != "" {
-		_ = os.Remove(filepath.Join(p.Dir, p.Marker)) // its disk may be gone, and an unused mark does no harm
+		_ = os.Remove(filepath.Join(p.Dir, p.Marker)) // its disk may be gone, and an unused marker does no harm
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 
 // A visitor may start the demo at any time of day, and should be able to check in on time. This file therefore derives
 // today's school hours from the clock. The site, which is the whole school, starts within 15 minutes. A few early
-// classes have started already. A session is one span of school hours, and a sample day has only one.
+// classes have started already. A sample day has only one session.
 
 const (
 	// startsIn is the time from now until school starts. It lets a visitor look around, and then simulate the morning's

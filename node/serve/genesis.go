@@ -38,8 +38,7 @@ type genesis struct {
 // a second leader proposes them again, with other random bytes or another time, they are refused as key_reused and
 // change nothing.
 //
-// The session secret is last: nobody can sign in before everything else exists, and founded checks
-// for it.
+// The sign-in secret is last: nobody can sign in before everything else exists, and founded checks for it.
 func (g *genesis) commands() ([]cluster.Dated, error) {
 	if g.email == "" && g.sample == nil && g.school == nil {
 		return nil, errNoAdmin

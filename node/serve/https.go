@@ -67,9 +67,9 @@ func (n *running) publicURL(host string) string {
 }
 
 // setupProxies describes the proxies in front of the node. A school that hadir host runs always has a proxy. Otherwise,
-// front sets Origin to the advertised URL if a proxy terminates TLS for the school. That is assumed if trusted proxies
-// are configured, and the URL uses HTTPS on a port other than the node's. It is not assumed for a node that joins by
-// flags alone, whose URL names that node and not the school.
+// setupProxies sets Origin to the advertised URL if a proxy terminates TLS for the school. That is assumed if trusted
+// proxies are configured, and the URL uses HTTPS on a port other than the node's. It is not assumed for a node that
+// joins by flags alone, whose URL names that node and not the school.
 func (p *settings) setupProxies() setup.Proxies {
 	f := setup.Proxies{Trusted: p.proxies}
 	if p.Hosted != "" {

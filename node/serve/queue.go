@@ -75,7 +75,7 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 	n.queue = queue.New(config)
 	n.sharedQueue.Store(n.queue)
 	// These monitors let pages warn that attendance may be incomplete: check-ins are still queued, or a time correction
-	// (a "shift") is pending.
+	// is pending.
 	watched := incomplete.Config{Node: n.node, Clock: n.clock, Log: n.log, Depth: n.queue.Depth}
 	if n.mirror != nil {
 		watched.InRedis = n.mirror.HasCopies

@@ -15,9 +15,9 @@ import (
 // matching people. Most rules depend on the day: the front desk (the teacher on duty for the day) sees the whole
 // school, but only for today.
 //
-// A session is a person's school hours on one day. A night is a session that is open across midnight, and belongs to
-// the day on which it starts. A group is a class or a department, such as a club. A stand-in is a substitute teacher.
-// An audience is a set of categories of people, such as "all pupils", and a grant holds the audiences for one action.
+// A night is a session that is open across midnight, and belongs to the day on which it starts. A group is a class or a
+// department, such as a club. A stand-in is a substitute teacher. An audience is a set of categories of people, such as
+// "all pupils", and a grant holds the audiences for one action.
 
 // ToView returns the scope for reading the attendance codes, notes and corrections of some days. The handler must read
 // no other days with it.

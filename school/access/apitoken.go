@@ -7,7 +7,7 @@ import (
 )
 
 // An administrator can create an API token for another program, such as the school's own website. A request with that
-// token acts as the administrator, but has no login session.
+// token acts as the administrator, but has no sign-in.
 
 // ErrNeedsSignIn is the error for a request that an API token may not make.
 var ErrNeedsSignIn = problem.Forbidden(problem.RuleNeedsSignIn,

@@ -58,7 +58,7 @@ type Node interface {
 	// no leader. f has not run after either. An error of f is returned unchanged.
 	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)
 
-	// Principals returns the version of the users, tokens, secrets and ended sessions, without a transaction. The
+	// Principals returns the version of the users, tokens, secrets and ended sign-ins, without a transaction. The
 	// pointer stays the same until one of them changes. It is nil after the state is closed.
 	Principals() *store.Principals
 }
@@ -168,7 +168,7 @@ func (c *Caller) Principal() attendance.Principal {
 	return attendance.Principal{Kind: attendance.UserPrincipal, ID: c.User.ID}
 }
 
-// SignIn returns the login session of a user.
+// SignIn returns the sign-in of a user.
 func (c *Caller) SignIn() activity.SignIn {
 	return activity.SignIn{User: c.User.ID, ID: c.claims.ID, Issued: c.claims.Issued}
 }
@@ -202,7 +202,7 @@ func (n *Cluster) CheckIndex(index uint64) error {
 	return nil
 }
 
-// Read runs f on a consistent state with the caller's permissions. A strong read also checks the session again.
+// Read runs f on a consistent state with the caller's permissions. A strong read also checks the sign-in again.
 func (c *Caller) Read(ctx context.Context, how cluster.Read, f func(*Scope) error) (cluster.Freshness, error) {
 	if err := c.cluster.CheckIndex(how.MinIndex); err != nil {
 		return cluster.Freshness{}, err
@@ -330,7 +330,7 @@ func (c *Caller) Command(key string, body attendance.Body) (attendance.Command, 
 	c.mu.Lock()
 	command.Act = c.act
 	c.mu.Unlock()
-	if c.Child != 0 { // The caller is a guardian, whose command is valid only with the login session.
+	if c.Child != 0 { // The caller is a guardian, whose command is valid only with the sign-in.
 		command.Sender = c.Sender()
 	}
 	if err := c.Cleared(); err != nil {
@@ -359,7 +359,7 @@ func (n *Cluster) Submit(ctx context.Context, command attendance.Command) (clust
 }
 
 // propose submits a change and waits for the decision. A refusal is a result, except that it is an error if the
-// caller's session, token or role has been revoked.
+// caller's sign-in, token or role has been revoked.
 func (c *Caller) propose(ctx context.Context, key string, body attendance.Body) (cluster.Result, error) {
 	command, err := c.Command(key, body)
 	if err != nil {

@@ -19,7 +19,7 @@ func identify(s *schooltest.School, token string) (*access.Caller, error) {
 	return callers.ByToken(s.T.Context(), token, access.Purpose{Access: access.Admins}, s.Now())
 }
 
-// signIn adds an administrator, and returns the caller with that user's session.
+// signIn adds an administrator, and returns the caller with that user's sign-in.
 func signIn(s *schooltest.School) *access.Caller {
 	id := s.AddUser("Kepala", attendance.Admin)
 	var secret attendance.Secret

@@ -9,8 +9,7 @@
 //   - A group is a class or a department. A club or an elective is also a department.
 //   - A duty gives a teacher extra permissions on certain days: as the front desk, the principal, the counsellor, or a
 //     stand-in for another teacher's class.
-//   - "Session" has two meanings here. A login session begins when a user signs in. A school session is a person's
-//     hours on one day, such as 07:00 to 13:00. A night is a school session that is open across midnight.
+//   - A night is a session that is open across midnight.
 //   - A strong read asks the leader, and so reflects every command that was decided before it.
 //
 // # Permissions

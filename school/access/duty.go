@@ -14,7 +14,7 @@ import (
 // A duty gives a teacher extra permissions on certain days: as the front desk (the teacher who handles the day's
 // arrivals and absences), the principal, the counsellor, or a stand-in for another teacher's class. This file
 // determines which duties hold at a time. A duty normally ends at midnight, but it lasts longer if its day has a night:
-// a school session that is open across midnight.
+// a session that is open across midnight.
 
 // ErrNoDuty is the cause of the problem of a teacher who needs a duty and has none today.
 var ErrNoDuty = errors.New("teacher has no duty today")
@@ -252,8 +252,8 @@ func (s *Scope) NeedDuty() error {
 	return nil
 }
 
-// IsRunning reports whether the running school session of one of the users belongs to a day. The user 0 stands for the
-// whole school.
+// IsRunning reports whether the running session of one of the users belongs to a day. The user 0 stands for the whole
+// school.
 //
 // On Tuesday at 00:30, Monday is running for a pupil who has school from 22:00 to 06:00, and Tuesday for a day pupil.
 func (s *Scope) IsRunning(day attendance.Day, users ...uint64) (bool, error) {

@@ -23,7 +23,7 @@ import (
 var ErrNoLink = problem.NotFound("This link is not valid. Ask the school for a new one.")
 
 // GuardianToken returns the token for a browser in which a guardian has opened the link of a pupil. The token is signed
-// with the cluster's session secret, so knowing the link is not enough to compute it.
+// with the cluster's sign-in secret, so knowing the link is not enough to compute it.
 func GuardianToken(secret attendance.Secret, pupil uint64, signIn attendance.SignInID) string {
 	id := strconv.FormatUint(uint64(signIn), 16)
 	mac := Signature(secret.Value, []byte("guardian."+strconv.FormatUint(pupil, 10)+"."+id))
@@ -33,7 +33,7 @@ func GuardianToken(secret attendance.Secret, pupil uint64, signIn attendance.Sig
 // Guardian returns the caller for a token from [GuardianToken], or ErrNoLink. It reads this node's state, and catches
 // up with the leader once before it refuses a correctly signed token. A forged token causes no request to the leader.
 func (n *Cluster) Guardian(ctx context.Context, pupil uint64, token string, p Purpose) (*Caller, error) {
-	// The token has the form SESSION.SIGNATURE, with the session id in hexadecimal.
+	// The token has the form SESSION.SIGNATURE, with the sign-in id in hexadecimal.
 	id, _, _ := strings.Cut(token, ".")
 	signIn, err := strconv.ParseUint(id, 16, 64)
 	if err != nil {
@@ -56,7 +56,7 @@ func (n *Cluster) Guardian(ctx context.Context, pupil uint64, token string, p Pu
 	}
 
 	_, err = c.read(ctx, cluster.Read{}, check)
-	// The token is genuine, but this node may not have applied its session yet.
+	// The token is genuine, but this node may not have applied its sign-in yet.
 	if errors.Is(err, ErrNoLink) && isSigned && c.CatchUp(ctx) == nil {
 		_, err = c.read(ctx, cluster.Read{}, check)
 	}
@@ -66,7 +66,7 @@ func (n *Cluster) Guardian(ctx context.Context, pupil uint64, token string, p Pu
 	return c, nil
 }
 
-// checkGuardian returns ErrNoLink if the guardian's session is invalid in tx. It uses the state machine's own check.
+// checkGuardian returns ErrNoLink if the guardian's sign-in is invalid in tx. It uses the state machine's own check.
 func (c *Caller) checkGuardian(tx *store.ReadTx) error {
 	reason, err := fsm.CheckGuardian(tx, c.Child, c.Sender())
 	if err == nil && reason != attendance.NoReason {
@@ -75,7 +75,7 @@ func (c *Caller) checkGuardian(tx *store.ReadTx) error {
 	return err
 }
 
-// readChild checks the session of a guardian, and sets s.Viewer to the child. The guardian thus has the child's
+// readChild checks the sign-in of a guardian, and sets s.Viewer to the child. The guardian thus has the child's
 // permissions, and sees what the child would see.
 func (s *Scope) readChild() (err error) {
 	if err := s.caller.checkGuardian(s.ReadTx); err != nil {

@@ -14,24 +14,24 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// identity describes who has sent a request: a user with a login session, an administrator's API token, a device such
-// as a card reader, or a pupil's guardian. This file finds the identity for the token of a request, and caches it.
+// identity describes who has sent a request: a user with a sign-in, an administrator's API token, a device such as a
+// card reader, or a pupil's guardian. This file finds the identity for the token of a request, and caches it.
 type identity struct {
 	User     attendance.User   // zero for a device
 	Device   *attendance.Token // nil for a person; read only
 	Child    uint64            // id of a guardian's child, and otherwise 0; User is zero for a guardian
-	APIToken uint64            // id of the token that acts for User; 0 for a session
-	Expires  attendance.Millis // end of the session
+	APIToken uint64            // id of the token that acts for User; 0 for a sign-in
+	Expires  attendance.Millis // end of the sign-in
 	// HasTemporaryPassword is set while the user has a password that another user has set.
 	HasTemporaryPassword bool
 
 	leaves     attendance.Millis // end of the user's last day; 0 for none
-	claims     Claims            // contents of the session's token
-	secret     uint64            // id of the secret that signs sessions
+	claims     Claims            // contents of the sign-in's token
+	secret     uint64            // id of the secret that signs the tokens of sign-ins
 	principals *store.Principals // version of the users and tokens from which it was read
 }
 
-// Ends returns when the caller's access ends by itself: with the session, or with the user's last day.
+// Ends returns when the caller's access ends by itself: with the sign-in, or with the user's last day.
 func (who identity) Ends() attendance.Millis {
 	if who.leaves == 0 {
 		return who.Expires
@@ -52,7 +52,7 @@ const maxIdentities = 10_000
 
 // identities caches the callers of recent requests by the hash of their token, so that most requests are authenticated
 // without a read transaction. The cache is valid for one version of the principals (users, tokens, secrets and ended
-// sessions), and is emptied when that version changes.
+// sign-ins), and is emptied when that version changes.
 type identities struct {
 	mu     sync.Mutex
 	of     *store.Principals // the version for which byHash is valid
@@ -100,8 +100,8 @@ type Purpose struct {
 	IsOutside bool
 }
 
-// ByToken returns the caller who holds a session, a device token or an API token, or ErrNoSignIn. It reads this
-// node's state, and catches up once before it refuses a token. [Access.Check] then admits the caller.
+// ByToken returns the caller who holds a sign-in, a device token or an API token, or ErrNoSignIn. It reads this node's
+// state, and catches up once before it refuses a token. [Access.Check] then admits the caller.
 func (all *Callers) ByToken(ctx context.Context, token string, p Purpose, now attendance.Millis) (*Caller, error) {
 	c := &Caller{
 		token: token, cluster: &all.Cluster, access: p.Access, route: p.Name, request: p.Request, checksIn: p.CheckIn,
@@ -131,7 +131,7 @@ func (all *Callers) ByToken(ctx context.Context, token string, p Purpose, now at
 // Token returns the secret that the caller has presented.
 func (c *Caller) Token() string { return c.token }
 
-// MustChangePassword reports whether the password of the caller's session is temporary or guessable.
+// MustChangePassword reports whether the password of the caller's sign-in is temporary or guessable.
 func (c *Caller) MustChangePassword() bool {
 	return c.HasTemporaryPassword || FlagsOf(c.claims.ID).IsGuessable
 }
@@ -148,7 +148,7 @@ func (c *Caller) Hosting() hosting.Hosting { return c.cluster.Hosting }
 // RequestID returns the id of the caller's request, for logs. It is empty for a job or an attendance machine.
 func (c *Caller) RequestID() string { return c.request }
 
-// identify returns who a valid device token or session belongs to.
+// identify returns who a valid device token or sign-in belongs to.
 func (all *Callers) identify(ctx context.Context, token string, now attendance.Millis) (identity, error) {
 	hash := sha256.Sum256([]byte(token))
 	who, ok := all.identities.find(all.Node.Principals(), hash)
@@ -169,7 +169,7 @@ func (all *Callers) identify(ctx context.Context, token string, now attendance.M
 	return stored, nil
 }
 
-// holderOf returns who a device token, an API token or a session belongs to in a state.
+// holderOf returns who a device token, an API token or a sign-in belongs to in a state.
 func holderOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, error) {
 	if !strings.HasPrefix(token, devicePrefix) {
 		return userOf(tx, token, now)
@@ -198,8 +198,8 @@ func (c *Caller) reaches(user uint64) bool {
 	return now != nil && now == c.principals && user < now.NextUser // Ids are consecutive, and users are never deleted.
 }
 
-// Recheck runs f with the user's current permissions. The error is ErrNoSignIn if the session has ended or the role
-// has changed.
+// Recheck runs f with the user's current permissions. The error is ErrNoSignIn if the sign-in has ended or the role has
+// changed.
 func (c *Caller) Recheck(ctx context.Context, f func(*Scope) error) error {
 	_, err := c.cluster.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		who, err := holderOf(tx, c.token, attendance.MillisOf(c.cluster.Clock.Now()))

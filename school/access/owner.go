@@ -13,8 +13,8 @@ import (
 // Owner returns the caller for a background job: the administrator who started it, with their current permissions. The
 // error is ErrNotAdmin if they are no longer an administrator, or if the API token that started the job is revoked.
 //
-// by is the login session that started the job, and the job's commands carry it. If by is zero, they carry the current
-// session epochs instead. An epoch is a counter that is raised to end all earlier sessions.
+// by is the sign-in that started the job, and the job's commands carry it. If by is zero, they carry the current
+// sign-in epochs instead. An epoch is a counter that is raised to end all earlier sign-ins.
 func (n *Cluster) Owner(ctx context.Context, user, apiToken uint64, by attendance.Sender) (*Caller, error) {
 	return n.OwnerAmong(ctx, Admins, user, apiToken, by)
 }

@@ -148,9 +148,9 @@ const (
 	// three days on Tuesday, and none on Sunday or Thursday.
 	coveredDays
 
-	// currentDay is today. For the people in a running night (a school session across midnight), it is also the day of
-	// that night. On Tuesday at 00:30, it is Tuesday for everyone, and also Monday for a class that has school from
-	// Monday 22:00 to 06:00.
+	// currentDay is today. For the people in a running night (a session across midnight), it is also the day of that
+	// night. On Tuesday at 00:30, it is Tuesday for everyone, and also Monday for a class that has school from Monday
+	// 22:00 to 06:00.
 	currentDay
 
 	// deskDay is currentDay for today's front desk. The front desk of another day keeps only the night of that day.

@@ -11,10 +11,10 @@ import (
 )
 
 // A node authorizes a request from its own state, which may be stale. For example, an administrator loses that role on
-// one node, and sends a change to another node a moment later. So each command carries the caller's login session,
-// called the sender, and the state machine checks it again. An action without a command calls [Caller.Confirm] instead.
+// one node, and sends a change to another node a moment later. So each command carries the caller's sign-in, called the
+// sender, and the state machine checks it again. An action without a command calls [Caller.Confirm] instead.
 
-// Sender returns the session that authorizes the caller. It is zero for a device or an API token.
+// Sender returns the sign-in that authorizes the caller. It is zero for a device or an API token.
 func (c *Caller) Sender() attendance.Sender {
 	if c.Child != 0 {
 		return attendance.Sender{SignIn: c.claims.ID, Secret: c.secret}
@@ -27,11 +27,11 @@ func (c *Caller) Sender() attendance.Sender {
 	}
 }
 
-// ErrNoPermission is the cause of the problems of a caller who lacks a valid session or token, or the role. No further
+// ErrNoPermission is the cause of the problems of a caller who lacks a valid sign-in or token, or the role. No further
 // change of that caller can succeed.
 var ErrNoPermission = errors.New("caller has no permissions")
 
-// checkSignIn returns a problem if the caller's session is invalid in tx. It uses the state machine's own check.
+// checkSignIn returns a problem if the caller's sign-in is invalid in tx. It uses the state machine's own check.
 func (c *Caller) checkSignIn(tx *store.ReadTx) error {
 	if !c.HasSignIn() {
 		return nil
@@ -63,7 +63,7 @@ func (c *Caller) ConfirmIfLed(ctx context.Context) error {
 // by the command's principal.
 func (c *Caller) senderOf(body attendance.Body) attendance.Sender {
 	end, isEnd := body.(attendance.EndSignIn)
-	if c.Child == 0 && isEnd && c.IsCurrent(end.UserID, end.ID) { // Ending one's own session needs no permissions.
+	if c.Child == 0 && isEnd && c.IsCurrent(end.UserID, end.ID) { // Ending one's own sign-in needs no permissions.
 		return attendance.Sender{}
 	}
 	return c.Sender()

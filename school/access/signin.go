@@ -17,28 +17,28 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A login session is a signed token that the browser keeps, so any node can verify it without asking the leader. This
-// file creates and verifies such tokens. Two things in the replicated state can end a session early: a sign-out, and a
+// A sign-in is a signed token that the browser keeps, so any node can verify it without asking the leader. This file
+// creates and verifies such tokens. Two things in the replicated state can end a sign-in early: a sign-out, and a
 // raised epoch. An epoch is a counter, and a token is invalid once the stored counter exceeds the one that it contains.
 
-// Claims are the contents of a session token, in the order in which they are encoded.
+// Claims are the contents of a sign-in token, in the order in which they are encoded.
 type Claims struct {
 	User    uint64
-	Epoch   uint64 // the user's session epoch; raising the stored epoch ends the user's sessions
-	Global  uint64 // the cluster's session epoch; raising the stored epoch ends all sessions
+	Epoch   uint64 // the user's sign-in epoch; raising the stored epoch ends the user's sign-ins
+	Global  uint64 // the cluster's sign-in epoch; raising the stored epoch ends all sign-ins
 	Issued  attendance.Millis
 	Expires attendance.Millis
 	ID      attendance.SignInID
 }
 
-// SignIn returns the session as the state lists it.
+// SignIn returns the sign-in as the state lists it.
 func (c Claims) SignIn() attendance.SignIn {
 	return attendance.SignIn{
 		UserID: c.User, ID: c.ID, Epoch: c.Epoch, Global: c.Global, Issued: c.Issued, Expires: c.Expires,
 	}
 }
 
-// SignInLife returns how long the sessions of a user last.
+// SignInLife returns how long the sign-ins of a user last.
 func SignInLife(u attendance.User) time.Duration {
 	if u.Role == attendance.Admin {
 		return 12 * time.Hour
@@ -46,8 +46,8 @@ func SignInLife(u attendance.User) time.Duration {
 	return time.Duration(attendance.MaxSignInLife) * time.Millisecond
 }
 
-// expiry returns when a session expires. If the user has become an administrator since the sign-in, the shorter life of
-// an administrator's session applies.
+// expiry returns when a sign-in expires. If the user has become an administrator since the sign-in, the shorter life of
+// an administrator's sign-in applies.
 func expiry(s attendance.SignIn, u attendance.User) attendance.Millis {
 	if u.Role != attendance.Admin {
 		return s.Expires
@@ -62,10 +62,10 @@ const (
 	signatureNote = "hadir-session-1" // precedes the signed content, to separate this use of the secret from others
 )
 
-// SecretName is the name of the replicated secret that signs sessions.
+// SecretName is the name of the replicated secret that signs the tokens of sign-ins.
 const SecretName = attendance.SignInSecret
 
-// NewSecret returns the command that replaces the secret of sessions, and so invalidates all tokens.
+// NewSecret returns the command that replaces the secret of sign-ins, and so invalidates all tokens.
 func NewSecret(rand io.Reader) (attendance.RotateSecret, error) {
 	value, err := RandomBytes(rand, sha256.Size)
 	return attendance.RotateSecret{Name: SecretName, Value: value, DropPrevious: true}, err
@@ -80,7 +80,7 @@ func RandomBytes(rand io.Reader, n int) ([]byte, error) {
 	return b, nil
 }
 
-// ErrNoSignIn is the problem of a request without a valid session.
+// ErrNoSignIn is the problem of a request without a valid sign-in.
 var ErrNoSignIn = problem.New(problem.CodeUnauthenticated, "Sign in at POST /api/v1/session.").Because(ErrNoPermission)
 
 // Sign returns the token.
@@ -90,7 +90,7 @@ func (c Claims) Sign(secret []byte) string {
 	return tokenPrefix + base64.RawURLEncoding.EncodeToString(b)
 }
 
-// Signature returns the HMAC of content under the secret that signs sessions.
+// Signature returns the HMAC of content under the secret that signs the tokens of sign-ins.
 func Signature(secret, content []byte) []byte {
 	h := hmac.New(sha256.New, secret)
 	h.Write([]byte(signatureNote))
@@ -118,7 +118,7 @@ func OpenToken(token string, secrets ...[]byte) (c Claims, ok bool) {
 	return c, false
 }
 
-// userOf returns the identity for a session token, or ErrNoSignIn if the token is invalid or its session has ended.
+// userOf returns the identity for a sign-in token, or ErrNoSignIn if the token is invalid or its sign-in has ended.
 func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, error) {
 	secret, err := SignInSecret(tx)
 	if err != nil {
@@ -137,7 +137,7 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 	case err != nil:
 		return identity{}, err
 	}
-	// Check that the user is active, and that no sign-out or new epoch has ended the session. A new session may not be
+	// Check that the user is active, and that no sign-out or new epoch has ended the sign-in. A new sign-in may not be
 	// stored yet, and is valid nevertheless.
 	isSignedOut, err := tx.IsSignedOut(s.SignIn())
 	if err != nil {
@@ -156,7 +156,7 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 	}, nil
 }
 
-// SignInSecret returns the secret that signs sessions. A new cluster is not ready until it has one.
+// SignInSecret returns the secret that signs the tokens of sign-ins. A new cluster is not ready until it has one.
 func SignInSecret(tx *store.ReadTx) (attendance.Secret, error) {
 	secret, err := tx.Secret(SecretName)
 	if errors.Is(err, store.ErrNotFound) {
@@ -165,14 +165,14 @@ func SignInSecret(tx *store.ReadTx) (attendance.Secret, error) {
 	return secret, err
 }
 
-// ListedSignIn is an entry in a user's list of sessions.
+// ListedSignIn is an entry in a user's list of sign-ins.
 type ListedSignIn struct {
 	attendance.SignIn
-	Current bool // this is the session that has sent the request
+	Current bool // this is the sign-in that has sent the request
 }
 
-// SignIns returns the valid sessions of a user that the state lists, newest first. If the user is the caller, the
-// caller's own session comes first, even if it is not stored yet, and device is its device name.
+// SignIns returns the valid sign-ins of a user that the state lists, newest first. If the user is the caller, the
+// caller's own sign-in comes first, even if it is not stored yet, and device is its device name.
 func (c *Caller) SignIns(s *Scope, user uint64, device string) (valid []ListedSignIn, err error) {
 	if err := s.Need(user); err != nil {
 		return nil, err
@@ -200,10 +200,10 @@ func (c *Caller) SignIns(s *Scope, user uint64, device string) (valid []ListedSi
 	return valid, nil
 }
 
-// Claims returns the claims of the caller's session.
+// Claims returns the claims of the caller's sign-in.
 func (c *Caller) Claims() Claims { return c.claims }
 
-// IsCurrent reports whether a session is the caller's own.
+// IsCurrent reports whether a sign-in is the caller's own.
 func (c *Caller) IsCurrent(user uint64, id attendance.SignInID) bool {
 	return c.HasSignIn() && user == c.User.ID && id == c.claims.ID
 }

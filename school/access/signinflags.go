@@ -7,8 +7,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// SignInFlags are flags of a login session that are known only at sign-in, such as whether the password is guessable.
-// They are encoded in the session's id. So the token's signature covers them, and they need no quorum.
+// SignInFlags are flags that are known only when a user signs in, such as whether the password is guessable. They are
+// encoded in the sign-in's id. So the token's signature covers them, and they need no quorum.
 //
 // From the highest bit down, an id consists of the 22 bits of flagsTag, two flags and 40 random bits. A cookie from
 // release 0.4.0 or earlier has an entirely random id, so one in four million has the tag by chance.
@@ -23,10 +23,10 @@ const (
 	guessableBit = 1 << randomBits
 	outsideBit   = guessableBit << 1
 	tagShift     = randomBits + 2
-	flagsTag     = 0x1a_b1d5 // an arbitrary pattern that identifies an id with marks
+	flagsTag     = 0x1a_b1d5 // an arbitrary pattern that identifies an id with flags
 )
 
-// NewSignInID returns a random session id that encodes m. [FlagsOf] always reports IsChecked for it.
+// NewSignInID returns a random sign-in id that encodes m. [FlagsOf] always reports IsChecked for it.
 func NewSignInID(rand io.Reader, m SignInFlags) (attendance.SignInID, error) {
 	random, err := RandomBytes(rand, 8)
 	if err != nil {
@@ -43,7 +43,7 @@ func NewSignInID(rand io.Reader, m SignInFlags) (attendance.SignInID, error) {
 	return attendance.SignInID(id), nil
 }
 
-// FlagsOf returns the marks in a session id. They are zero for an id from a release without marks.
+// FlagsOf returns the flags in a sign-in id. They are zero for an id from a release without flags.
 func FlagsOf(id attendance.SignInID) SignInFlags {
 	if id>>tagShift != flagsTag {
 		return SignInFlags{}
@@ -51,7 +51,7 @@ func FlagsOf(id attendance.SignInID) SignInFlags {
 	return SignInFlags{IsChecked: true, IsGuessable: id&guessableBit != 0, FromOutside: id&outsideBit != 0}
 }
 
-// MayBeGuessed reports whether the caller has a session whose password is guessable, or was never checked.
+// MayBeGuessed reports whether the caller has a sign-in whose password is guessable, or was never checked.
 func (c *Caller) MayBeGuessed() bool {
 	m := FlagsOf(c.claims.ID)
 	return c.HasSignIn() && (m.IsGuessable || !m.IsChecked)

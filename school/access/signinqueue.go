@@ -46,7 +46,7 @@ func (q *SignInQueue) Close() {
 	q.running.Wait()
 }
 
-// ListSignIn adds a new session to the list of its user, later. A sign-in from the internet (through a tunnel) also
+// ListSignIn adds a new sign-in to the list of its user, later. A sign-in from the internet (through a tunnel) also
 // enters the audit trail. It does not block.
 func (q *SignInQueue) ListSignIn(s attendance.SignIn) {
 	if FlagsOf(s.ID).FromOutside {
@@ -55,7 +55,7 @@ func (q *SignInQueue) ListSignIn(s attendance.SignIn) {
 	q.add(q.signIns, s.UserID, "", attendance.ListSignIn(s))
 }
 
-// EndSignIn ends a session, later. It does not block.
+// EndSignIn ends a sign-in, later. It does not block.
 func (q *SignInQueue) EndSignIn(s attendance.SignIn) {
 	q.add(q.signOuts, s.UserID, "", attendance.EndSignIn(s))
 }
@@ -96,7 +96,7 @@ func (q *SignInQueue) retry(ctx context.Context, c attendance.Command) {
 	}
 }
 
-// ListIfNeeded stores a new session at once if it would otherwise count as one of the [store.PastSignOuts], which
+// ListIfNeeded stores a new sign-in at once if it would otherwise count as one of the [store.PastSignOuts], which
 // happens only after the clock was set back. It then needs a quorum.
 func (n Cluster) ListIfNeeded(ctx context.Context, s attendance.SignIn) error {
 	var isNeeded bool
@@ -116,7 +116,7 @@ func (n Cluster) ListIfNeeded(ctx context.Context, s attendance.SignIn) error {
 	if err != nil {
 		return err
 	}
-	// The browser's next request must find the session on this node.
+	// The browser's next request must find the sign-in on this node.
 	_, err = n.Node.Read(ctx, cluster.Read{MinIndex: result.Index}, func(*store.ReadTx) error { return nil })
 	return err
 }

@@ -8,26 +8,26 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// SignOut ends the caller's session on all nodes. It needs a quorum.
+// SignOut ends the caller's sign-in on all nodes. It needs a quorum.
 func (c *Caller) SignOut(ctx context.Context, key string) error {
 	_, err := c.Change(ctx, key, attendance.EndSignIn(c.claims.SignIn()))
 	return err
 }
 
-// SignOutOnce ends the caller's session under a new key, for a request that is never repeated.
+// SignOutOnce ends the caller's sign-in under a new key, for a request that is never repeated.
 func (c *Caller) SignOutOnce(ctx context.Context) error {
 	_, err := c.Step(ctx, attendance.EndSignIn(c.claims.SignIn()))
 	return err
 }
 
-// SignOutEverywhere ends all sessions of the caller.
+// SignOutEverywhere ends all sign-ins of the caller.
 func (c *Caller) SignOutEverywhere(ctx context.Context, key string) error {
 	_, err := c.Change(ctx, key, attendance.BumpSignInEpoch{UserID: c.User.ID})
 	return err
 }
 
-// EndSignIn ends a session that Sessions has returned, and reports whether it is the caller's own. id is the text of
-// an attendance.SignInID.
+// EndSignIn ends a sign-in that Sessions has returned, and reports whether it is the caller's own. id is the text of an
+// attendance.SignInID.
 func (c *Caller) EndSignIn(ctx context.Context, key string, user uint64, id string) (own bool, err error) {
 	if err := c.Need(ctx, user); err != nil {
 		return false, err
@@ -52,9 +52,9 @@ func (c *Caller) EndSignIn(ctx context.Context, key string, user uint64, id stri
 	return false, err
 }
 
-// SignOutAll ends the sessions of all users. It first replaces the secret that signs sessions. Raising the session
-// epoch, the counter that invalidates older tokens, would not be enough, because an attacker who has stolen the secret
-// can sign a token with any epoch.
+// SignOutAll ends the sign-ins of all users. It first replaces the secret that signs the tokens of sign-ins. Raising
+// the sign-in epoch, the counter that invalidates older tokens, would not be enough, because an attacker who has stolen
+// the secret can sign a token with any epoch.
 func (c *Caller) SignOutAll(ctx context.Context, key string) error {
 	secret, err := NewSecret(c.cluster.Rand)
 	if err != nil {
@@ -65,8 +65,8 @@ func (c *Caller) SignOutAll(ctx context.Context, key string) error {
 		return err
 	}
 
-	// A new epoch removes the ended sessions from the users' lists. This command has no Sender, because the new secret
-	// has ended the caller's session, too.
+	// A new epoch removes the ended sign-ins from the users' lists. This command has no Sender, because the new secret
+	// has ended the caller's sign-in, too.
 	if key, err = NewKey(c.cluster.Rand); err != nil {
 		return err
 	}

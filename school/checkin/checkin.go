@@ -39,7 +39,7 @@ type Service struct {
 	Log   *slog.Logger
 	// Places returns the school's places from this node's state. It needs no quorum.
 	Places func() []attendance.Place
-	// Activity records when login sessions were online, which is evidence about offline check-ins.
+	// Activity records when sign-ins were online, which is evidence about offline check-ins.
 	Activity *activity.Log
 	// Devices tracks which devices are still uploading the check-ins that they stored while offline.
 	Devices *activity.Devices

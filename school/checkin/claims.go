@@ -19,9 +19,8 @@ import (
 // An attendance.Tap describes a check-in. Its field At is the claimed time, and its field Claim, despite the name, is
 // the time of delivery. A Review is a claim that waits for a decision.
 
-// withClaim adds two pieces of evidence to a user's offline check-in: the school session (the user's hours on that day)
-// that it belongs to, and a later time at which the phone was online, if any. Other check-ins are returned unchanged,
-// and so is b after an error.
+// withClaim adds two pieces of evidence to a user's offline check-in: the session that it belongs to, and a later time
+// at which the phone was online, if any. Other check-ins are returned unchanged, and so is b after an error.
 func (svc *Service) withClaim(
 	ctx context.Context, c *access.Caller, received attendance.Millis, b attendance.CheckIn,
 ) (attendance.CheckIn, error) {

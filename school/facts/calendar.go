@@ -12,8 +12,7 @@ import (
 )
 
 // A special day is an entry in the school's calendar: a holiday, or one or more days with other hours, as in Ramadan.
-// This file saves special days from forms. A session is one period of school hours, and a day has at most two. Seq is
-// the version of a stored entry.
+// This file saves special days from forms. A day has at most two sessions. Seq is the version of a stored entry.
 
 // CalendarChange is the form that adds or edits a special day. The form has at most one session.
 type CalendarChange struct {

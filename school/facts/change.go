@@ -27,7 +27,7 @@ type Ref struct {
 }
 
 // Put creates a fact (id 0) from a body, or changes the fields that the body has. It returns the result. The kind's
-// Rights must permit Create or Change.
+// Permissions must permit Create or Change.
 func (k Kind) Put(
 	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body,
 ) (attendance.Fact, error) {

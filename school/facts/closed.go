@@ -16,7 +16,7 @@ import (
 // leave) or a correction (attendance that was set by hand) in such a month, and must give a new reason for each change.
 //
 // Notes and corrections are facts, that is, stored records. They set attendance codes, such as sick or absent, for
-// sessions. A session is one period of school hours in a day.
+// sessions.
 
 var (
 	errClosed        = problem.New(problem.CodeMonthClosed, "Ask an administrator.")

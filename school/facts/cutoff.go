@@ -5,9 +5,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// A session is one period of school hours. Its cut-off (AbsentFrom) is the time from which a person who has not arrived
-// counts as absent. This file contains the rules for the cut-off that all forms for editing hours share.
-// ui/src/lib/hours.ts applies the same rule while the user types.
+// Its cut-off (AbsentFrom) is the time from which a person who has not arrived counts as absent. This file contains the
+// rules for the cut-off that all forms for editing hours share. ui/src/lib/hours.ts applies the same rule while the
+// user types.
 
 // MoveCutOff returns the new cut-off for a session whose times the user has edited without touching the cut-off.
 // distance is the previous time from the start to the cut-off, and is kept: if the start moves from 07:00 to 08:30, a

@@ -6,10 +6,9 @@
 // accepts both API request bodies and a page's [Form]. Observations need no reader, because they are derived from roll
 // calls and lessons.
 //
-// A note records leave or explains a late arrival. A special day is a day off, or a day with other hours. A session is
-// one period of attendance in a day, such as 07:00 to 14:15. A fact's seq is the sequence number of its last change. A
-// problem is an error that can be shown to the caller; see package problem. A month is closed when its report is final,
-// and a later change then stores a revision of that report.
+// A note records leave or explains a late arrival. A special day is a day off, or a day with other hours. A fact's seq
+// is the sequence number of its last change. A problem is an error that can be shown to the caller; see package
+// problem. A month is closed when its report is final, and a later change then stores a revision of that report.
 //
 // # Invariants
 //

@@ -22,7 +22,7 @@ import (
 //
 // A seq is the version of a stored lesson.
 
-// lessons has no Collection or Rights, because lessons have their own API routes. Package lessons reads them.
+// lessons has no Collection or Permissions, because lessons have their own API routes. Package lessons reads them.
 var lessons = Kind{
 	Of:           attendance.LessonFact,
 	read:         readLesson,

@@ -16,8 +16,8 @@ import (
 // leave for themselves, and another person approves or refuses it. This file reads notes, checks who may enter them,
 // and lists the actions that a page offers.
 //
-// A note's code is the attendance code that it sets. A session is one period of school hours. A continuous note is one
-// span over several days, rather than the same hours on each day.
+// A note's code is the attendance code that it sets. A continuous note is one span over several days, rather than the
+// same hours on each day.
 
 var notes = Kind{
 	Of:         attendance.NoteFact,

@@ -7,10 +7,10 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// Users must not change their own attendance codes ("letters", such as present or late). A special day, which is a day
-// off or a day with other hours, could do so indirectly. For example, a teacher at the front desk who arrived at 07:20
-// could move today's start from 07:00 to 07:30, and no longer be late. Such a special day is stored with an exception:
-// on the days that have begun, it does not apply to its author.
+// Users must not change their own attendance codes (such as present or late). A special day, which is a day off or a
+// day with other hours, could do so indirectly. For example, a teacher at the front desk who arrived at 07:20 could
+// move today's start from 07:00 to 07:30, and no longer be late. Such a special day is stored with an exception: on the
+// days that have begun, it does not apply to its author.
 
 // keepOwnCodes returns changed, with an exception for the caller if the special day would otherwise alter the
 // caller's attendance codes on a day that has begun. changed is nil for a deletion. It returns a problem if no
@@ -55,7 +55,7 @@ func keepOwnCodes(s *access.Scope, old attendance.Fact, changed attendance.Conte
 
 // begunDays returns the days that may have begun: all days up to and including today (Until is exclusive). For callers
 // other than administrators it includes tomorrow, because they can change tomorrow's hours only after the check-in for
-// one of tomorrow's sessions (blocks of school hours) has opened.
+// one of tomorrow's sessions has opened.
 func begunDays(s *access.Scope) attendance.DayRange {
 	if s.Viewer.Role == attendance.Admin {
 		return attendance.DayRange{Until: s.Today() + 1}
@@ -99,7 +99,7 @@ func changesOwnCodes(s *access.Scope, old attendance.Fact, changed attendance.Co
 // mayDiffer reports whether the data a and b give a person different attendance codes on a day, either now or after a
 // check-in that is still to come.
 func mayDiffer(a, b attendance.EvalInput, day attendance.Day, now attendance.Millis) bool {
-	// Judge computes one mark, with the attendance code, for each session of the day.
+	// Evaluate computes one mark, with the attendance code, for each session of the day.
 	marks := attendance.Evaluate(a, day, now).Marks
 	same := func(x, y attendance.Mark) bool { return x.Code == y.Code && x.Late == y.Late }
 	if !slices.EqualFunc(marks, attendance.Evaluate(b, day, now).Marks, same) {

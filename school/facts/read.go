@@ -71,7 +71,7 @@ func (r reader) dates(d *attendance.Dates) {
 	}
 }
 
-// session reads the number of a session, which is a block of hours within a school day, such as the morning.
+// session reads the number of a session.
 func (r reader) session(to *uint8) {
 	if n, ok := r.Int("session", 0, attendance.MaxSessions); ok {
 		*to = uint8(n)

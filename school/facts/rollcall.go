@@ -7,8 +7,7 @@ import (
 )
 
 // rollCalls defines how roll calls are read. A roll call records that a teacher has checked a group, and lists the
-// members who were missing. It belongs to one session, which is a block of hours within the school day. Only [PutRoll]
-// stores roll calls.
+// members who were missing. It belongs to one session. Only [PutRoll] stores roll calls.
 var rollCalls = Kind{
 	Of:          attendance.RollCallFact,
 	Collection:  "roll-calls",

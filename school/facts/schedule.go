@@ -12,7 +12,7 @@ import (
 )
 
 // schedules defines the API for weekly schedules. A schedule has versions, each of which applies from a date on. For
-// each weekday, a version lists the sessions (blocks of school hours, such as 07:00 to 14:15) and at most one break.
+// each weekday, a version lists the sessions and at most one break.
 var schedules = Kind{
 	Of:         attendance.ScheduleFact,
 	Collection: "schedules",

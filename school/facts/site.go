@@ -11,8 +11,8 @@ import (
 )
 
 // This file sets the weekly hours and the holidays of the site, which is the school as a whole. A schedule contains the
-// hours, in versions that each begin on a date. An assignment makes a schedule apply. A session is a block of school
-// hours, and a special day is a day off or a day with other hours.
+// hours, in versions that each begin on a date. An assignment makes a schedule apply. A special day is a day off or a
+// day with other hours.
 
 // UsualHours returns the default school hours: 07:00 to 14:15.
 func UsualHours() attendance.Hours { return attendance.NewHours(7*60, 14*60+15) }

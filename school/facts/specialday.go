@@ -12,8 +12,8 @@ import (
 )
 
 // specialDays defines the API for special days, which override the weekly schedule on a range of dates. A special day
-// with sessions (blocks of school hours) sets other hours, as in Ramadan. Without sessions, it is a holiday. Without
-// groups, it applies to the whole school.
+// with sessions sets other hours, as in Ramadan. Without sessions, it is a holiday. Without groups, it applies to the
+// whole school.
 var specialDays = Kind{
 	Of:         attendance.SpecialDayFact,
 	Collection: "special-days",

@@ -9,7 +9,7 @@ import (
 
 // This file summarizes schedules for display, such as "07:00 to 14:15, and from 1 March 07:30 to 12:00". Its input, an
 // attendance.EvalInput, contains the schedules and special days (days off, or days with other hours) of one person or
-// of the whole school, the site. A session is a block of school hours within a day.
+// of the whole school, the site.
 
 // WeeklyHours contains the hours of each weekday that apply from the day Since until the hours change again.
 type WeeklyHours struct {

@@ -229,7 +229,7 @@ func (s *timeCorrectionScan) addListChange(e attendance.Event, by attendance.Mil
 
 // addTime adds the days for which a user's record counts at a time: the calendar day, and an adjacent day whose session
 // is open then. A check-out before the day's first session opens can also end the stay of the previous day. A session
-// is a block of school hours, and is open while it accepts check-ins.
+// is open while it accepts check-ins.
 func (s *timeCorrectionScan) addTime(user uint64, at attendance.Millis, isCheckOut bool) error {
 	zone := s.tx.Params().Zone
 	day, _ := zone.Day(at)

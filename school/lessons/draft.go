@@ -15,8 +15,7 @@ import (
 // 08:50, the form suggests the current period and last week's subject, and shows the pupils who have checked in as
 // present.
 //
-// A course is what one teacher, its owner, teaches to a group in one subject; it includes the lessons of substitutes. A
-// session is a block of school hours, for which each pupil has one attendance code, such as present or sick.
+// A course is what one teacher, its owner, teaches to a group in one subject; it includes the lessons of substitutes.
 
 // Answer is the mark that a teacher enters for a pupil. The values are the names of the lists in the API.
 type Answer string
@@ -73,7 +72,7 @@ func (d Draft) OffersAll() bool {
 type Row struct {
 	ID          uint64
 	Name        string
-	SessionCode attendance.Code       // the pupil's attendance code in the school session; Unknown if not taken
+	SessionCode attendance.Code       // the pupil's attendance code in the session; Unknown if not taken
 	Mark        attendance.LessonMark // the mark that the pupil gets if the teacher answers Missing
 	Answer      Answer
 
@@ -87,7 +86,7 @@ type Row struct {
 	// the stored lesson lists the pupil.
 	Expected attendance.Expectation
 	Seen     register.Seen   // what another teacher has marked
-	Session  attendance.Mark // the pupil's mark in the school session that contains the lesson
+	Session  attendance.Mark // the pupil's mark in the session that contains the lesson
 }
 
 // NewDraft returns the form of a new lesson, or a problem unless the caller may enter it. l must name a group, and must
@@ -314,8 +313,8 @@ var expectedAnswers = map[attendance.Expectation]Answer{
 // AsPart returns the answer that the row shows at first if the pupil takes part in a new lesson.
 func (row *Row) AsPart() Answer { return expectedAnswers[row.Expected] }
 
-// expect sets row.Expected, row.IsInSession and row.Seen from what is known about the pupil. Outside a school session,
-// as for a prayer at 18:00, it considers only the pupil's leave.
+// expect sets row.Expected, row.IsInSession and row.Seen from what is known about the pupil. Outside a session, as for
+// a prayer at 18:00, it considers only the pupil's leave.
 func (row *Row) expect(s *access.Scope, f attendance.EvalInput, slot attendance.Slot, stored Marked) (err error) {
 	at := s.Now()
 	if stored.ID == 0 && stored.At != 0 {

@@ -16,9 +16,8 @@ import (
 // times to the hours of one group on one day. For example, if bells that begin at 07:00 belong to a day that starts at
 // 07:00, a start at 08:00 moves every period by an hour.
 //
-// A session is a block of school hours, such as 07:00 to 14:15. A special day overrides the weekly schedule with a
-// holiday or other hours. An attendance.EvalInput contains the schedules and special days from which sessions are
-// computed.
+// A special day overrides the weekly schedule with a holiday or other hours. An attendance.EvalInput contains the
+// schedules and special days from which sessions are computed.
 
 const (
 	maxAssembly attendance.Minute = 90  // longest time from the start of school to period 1, as for a flag ceremony
@@ -201,9 +200,9 @@ type Outside struct {
 	Sessions    []attendance.Hours // empty on a day off
 }
 
-// FindOutside reports a lesson whose form would put it mostly outside the school sessions of its group. It returns nil
-// if the lesson is inside them, or keeps its stored times. It also returns nil for an activity, a cancelled lesson, and
-// a school without hours. It ignores fields that it cannot parse, because [Save] refuses those.
+// FindOutside reports a lesson whose form would put it mostly outside the sessions of its group. It returns nil if the
+// lesson is inside them, or keeps its stored times. It also returns nil for an activity, a cancelled lesson, and a
+// school without hours. It ignores fields that it cannot parse, because [Save] refuses those.
 func FindOutside(ctx context.Context, c *access.Caller, e Entry) (found *Outside, _ error) {
 	if err := e.fillTimes(ctx, c); err != nil {
 		return nil, err

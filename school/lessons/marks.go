@@ -11,8 +11,7 @@ import (
 
 // A stored lesson lists its pupils only as present, late or missing. This file computes what a missing pupil's absence
 // means, the mark: sick if the pupil has sick leave, or skipped if the pupil checked in at the gate that morning. The
-// inputs are the pupil's facts of that day: hours, check-ins and leave. A session is a block of school hours, for which
-// each pupil has one attendance code.
+// inputs are the pupil's facts of that day: hours, check-ins and leave.
 
 // Mark is the mark of a pupil in a lesson.
 type Mark struct {
@@ -164,7 +163,7 @@ func (m *Marker) read(user uint64, day attendance.Day) (p pupil, err error) {
 		if m.register, err = m.tx.Register(day.Only()); err != nil {
 			return p, err
 		}
-		// Unless expects is set, read only what attendance codes (letters) need.
+		// Unless expects is set, read only what attendance codes need.
 		m.register.CodesOnly = !m.expects
 		m.day, m.pupils = day, make(map[uint64]pupil)
 	}
@@ -179,9 +178,8 @@ func (m *Marker) read(user uint64, day attendance.Day) (p pupil, err error) {
 	return p, err
 }
 
-// evaluate computes the mark of a missing pupil. An absence is unsure while the pupil's attendance code for the school
-// session is unknown. For example, on a day without check-ins, a pupil who is missing at a prayer may well be at
-// school.
+// evaluate computes the mark of a missing pupil. An absence is unsure while the pupil's attendance code for the session
+// is unknown. For example, on a day without check-ins, a pupil who is missing at a prayer may well be at school.
 func (m *Marker) evaluate(p pupil, l attendance.Lesson, others []attendance.Lesson) (attendance.LessonMark, error) {
 	mark := attendance.EvaluateLesson(p.facts, p.ID, l, others)
 	if _, isDuring := p.facts.SchoolSessionOf(l); mark.Code != attendance.Absent || mark.Unsure || !isDuring {
@@ -196,8 +194,8 @@ func (m *Marker) evaluate(p pupil, l attendance.Lesson, others []attendance.Less
 	return mark, nil
 }
 
-// sessionMark returns a pupil's attendance in the school session of a lesson's time slot. It is zero on a day on which
-// the pupil is in no group.
+// sessionMark returns a pupil's attendance in the session of a lesson's time slot. It is zero on a day on which the
+// pupil is in no group.
 func (m *Marker) sessionMark(p pupil, slot attendance.Slot) (attendance.Mark, error) {
 	session, _ := p.facts.SessionOf(slot)
 	v, err := m.turnouts.Evaluate(p.User, p.facts, session.Day)

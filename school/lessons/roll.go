@@ -15,8 +15,8 @@ import (
 )
 
 // A class may have no roll call when its first lesson begins. The subject teacher can then save that lesson as the roll
-// call of the session (the block of school hours), too, with the API field as_roll. That is allowed only if the pupils
-// about whom nothing is known outnumber those who are known to be at school, for example from a check-in.
+// call of the session, too, with the API field as_roll. That is allowed only if the pupils about whom nothing is known
+// outnumber those who are known to be at school, for example from a check-in.
 
 // errNoRoll means that a lesson cannot be the roll call of its session.
 var errNoRoll = errors.New("class has a roll call or an earlier lesson, or most of its pupils were known")

@@ -36,7 +36,7 @@ var (
 )
 
 // UnknownBadge returns the check-in with an event sequence number, and the id of the device that sent it. It returns a
-// problem unless the badge was unknown, and the check-in is from today or from a school session that is still running
+// problem unless the badge was unknown, and the check-in is from today or from a session that is still running
 // overnight.
 func UnknownBadge(s *access.Scope, seq uint64) (tap attendance.Tap, device uint64, err error) {
 	e, err := s.Event(seq)

@@ -276,7 +276,7 @@ func AbsentSince(s *access.Scope, user uint64) (since attendance.Day, _ error) {
 	}
 
 	all, _ := attendance.EvaluateDays(facts, days, s.Now())
-	// Walk back from today to the last day with attendance or leave. letters has one code for each session of a day.
+	// Walk back from today to the last day with attendance or leave. codes has one code for each session of a day.
 	for i, codes := range slices.Backward(all) {
 		if slices.ContainsFunc(codes.Unpadded(), func(c attendance.Code) bool {
 			return c != attendance.Absent && c != attendance.NoSchool && c != attendance.NotYet

@@ -15,8 +15,8 @@ import (
 )
 
 // This file reads and saves a teacher's answers in a roll call. The teacher loads a form with one row for each member
-// of a group, for one session (a block of school hours), and answers for example Present, Late, Sick or Absent.
-// Check-ins and leave may be stored while the form is open, so each answer is compared with what the form showed.
+// of a group, for one session, and answers for example Present, Late, Sick or Absent. Check-ins and leave may be stored
+// while the form is open, so each answer is compared with what the form showed.
 //
 // Some answers are special. Unknown is no answer. Away means "not in the room", and leaves the attendance code as it
 // is. Never means "did not come", even if the pupil's card was used. Came means "has just arrived". A note is stored

@@ -10,9 +10,8 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
-// This file serves the API's list of attendance codes, with one item for each person and day. A session is a block of
-// school hours, and a person's running session is the one that applies now. For a night from 22:00 to 06:00, its day
-// may be yesterday.
+// This file serves the API's list of attendance codes, with one item for each person and day. A person's running
+// session is the one that applies now. For a night from 22:00 to 06:00, its day may be yesterday.
 
 // EvaluatedDay is one person's computed attendance on one day.
 type EvaluatedDay struct {

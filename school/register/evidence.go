@@ -10,8 +10,7 @@ import (
 )
 
 // People may check in with their own phones, and so may cheat by checking in from home. This file lists the check-ins
-// that staff should look at. The evidence of a check-in is how it was made: by whom, where, and with which phone. A
-// session is a block of school hours.
+// that staff should look at. The evidence of a check-in is how it was made: by whom, where, and with which phone.
 
 // Sender returns who made the check-in of a record, as the API names it: "self", "device" or the id of another user.
 func Sender(r attendance.Record) any {

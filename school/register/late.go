@@ -21,7 +21,7 @@ import (
 //
 // An answer is what the teacher enters for one member of the group, and the server stores it as an observation. The
 // facts are all the data about that member. They include notes (reports of sickness or leave) and corrections (codes or
-// times that staff set by hand). A session is a block of school hours with its own roll call, such as a morning.
+// times that staff set by hand).
 
 // Evidence identifies what shows that a member has come, apart from the roll call itself. The values appear in the
 // form.

@@ -19,7 +19,7 @@ const (
 
 // LeaveDays are the days that a form offers for a note, which is a report of a person's sickness or leave. On Wednesday
 // morning, for example, it offers Monday, on which the pupil was absent, and also Wednesday and Thursday. All lists are
-// ascending. A session is a block of school hours with its own attendance code, such as a morning.
+// ascending.
 type LeaveDays struct {
 	Absent []attendance.Day // the latest absences before Coming that a note would excuse
 	Coming []attendance.Day // the next school days, from the day of the running session on

@@ -10,9 +10,9 @@ import (
 )
 
 // Besides the roll call, a school may take attendance in each lesson. This file combines a pupil's marks from those
-// lessons, so that a class list can show, for example, that Ani came at 07:00 and skipped mathematics at 10:00. A
-// session is a block of school hours with one roll call, such as a morning. An observation is a teacher's stored mark
-// about one pupil. Identifiers call a present or late mark a tick, and an absent mark a miss.
+// lessons, so that a class list can show, for example, that Ani came at 07:00 and skipped mathematics at 10:00. An
+// observation is a teacher's stored mark about one pupil. Identifiers call a present or late mark a tick, and an absent
+// mark a miss.
 
 // InLesson is a pupil's mark in one entry. An entry is what a teacher has stored about one lesson or activity.
 type InLesson struct {

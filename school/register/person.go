@@ -8,7 +8,7 @@ import (
 )
 
 // Person is a user with the facts that determine their attendance codes in a period: schedules, check-ins, teachers'
-// marks, sick notes and corrections. A day has one code for each session, a block of school hours such as a morning.
+// marks, sick notes and corrections. A day has one code for each session.
 type Person struct {
 	User  attendance.User
 	Facts attendance.EvalInput

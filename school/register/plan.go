@@ -9,8 +9,8 @@ import (
 )
 
 // A teacher's phone must be able to take a roll call without a connection. This file lists the roll calls of the coming
-// days with their pupils, so that the phone can store them in advance. A session is a block of school hours with one
-// roll call, such as a morning. A stand-in is a teacher who takes over another teacher's class for some days.
+// days with their pupils, so that the phone can store them in advance. A stand-in is a teacher who takes over another
+// teacher's class for some days.
 
 // PlannedRoll is a session for which a class takes a roll call, with the members who have that session.
 type PlannedRoll struct {

@@ -6,8 +6,8 @@ import (
 )
 
 // presentFollower keeps an in-memory index up to date with the current day's events: those since midnight, or since the
-// opening of an overnight session (a night's block of school hours) that is still running. "Present" here means the
-// present day, and is no attendance code. The zero value is ready for use. The index's lock must guard it.
+// opening of an overnight session that is still running. "Present" here means the present day, and is no attendance
+// code. The zero value is ready for use. The index's lock must guard it.
 type presentFollower struct {
 	events store.EventFollower
 	start  attendance.Millis // when the current day began; see store.ReadTx.PresentSince

@@ -16,7 +16,7 @@ import (
 // the report waits for the homeroom teacher.
 //
 // A guardian is a pupil's parent or carer, and a stand-in is a teacher who takes over a class for some days. A report
-// is stored as a note in the state Requested. A session is the block of school hours that one roll call covers.
+// is stored as a note in the state Requested.
 
 // guardianReport returns a guardian's open request that covers the member's whole session, or zero if there is none or
 // the member has come. It prefers a request that the caller may approve. Any other request is returned without its

@@ -3,8 +3,8 @@ package register
 // Restoring a backup loses what was recorded after the backup was made. This file contains the rules for a roll call in
 // a session whose check-ins, notes or marks may have been lost in that way.
 //
-// A session is the block of school hours that one roll call covers, and a note is a report of sickness or leave. A
-// teacher's phone keeps the roll call forms that it has sent, and resends them after a restore.
+// A note is a report of sickness or leave. A teacher's phone keeps the roll call forms that it has sent, and resends
+// them after a restore.
 
 // resolvesDoubt reports whether saving the member as missing confirms an absence from before a restore. Such an absence
 // is in doubt, because the member may have come in the time that was lost. A resent form confirms nothing, because its

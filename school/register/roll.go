@@ -10,8 +10,7 @@ import (
 )
 
 // Roll is a class list: a group with the current attendance of its members, such as "7A: Ani is present, Budi is sick".
-// A session is a block of school hours with its own attendance code, such as a morning. Each member is shown in their
-// running session, the one that the current time belongs to.
+// Each member is shown in their running session, the one that the current time belongs to.
 type Roll struct {
 	Group   attendance.Group
 	Members []Member // by name; shared with other callers

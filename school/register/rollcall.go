@@ -17,10 +17,9 @@ import (
 // This file builds the form of a roll call: one row per member of a group, with the answer that the stored data already
 // implies. For example, the row of a pupil who checked in at 06:50 opens as Present.
 //
-// A session is the block of school hours that one roll call covers, such as a morning. An observation is a teacher's
-// stored mark about one person; identifiers call a present or late mark a tick. A note reports sickness or leave, and a
-// correction sets an attendance code or a time by hand. A remote check-in came over the internet, without proof that
-// the person was at school.
+// An observation is a teacher's stored mark about one person; identifiers call a present or late mark a tick. A note
+// reports sickness or leave, and a correction sets an attendance code or a time by hand. A remote check-in came over
+// the internet, without proof that the person was at school.
 
 // Answer is the mark that a teacher enters for a member in a roll call. The values appear in forms and in the API.
 type Answer string

@@ -8,9 +8,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Attendee is a person in one session, a block of school hours with its own attendance code, such as a morning. The
-// person's facts (schedule, check-ins, teachers' marks and sick notes) are those of the session's day. The running
-// session is the one that a given time belongs to: at 02:00, that may be a night that began yesterday.
+// Attendee is a person in one session. The person's facts (schedule, check-ins, teachers' marks and sick notes) are
+// those of the session's day. The running session is the one that a given time belongs to: at 02:00, that may be a
+// night that began yesterday.
 type Attendee struct {
 	Person
 	Session attendance.DatedSession

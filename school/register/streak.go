@@ -10,8 +10,7 @@ import (
 )
 
 // A class list shows for how long each missing pupil has been away, as in "absent for 3 days". This file counts those
-// streaks and caches them. A session is a block of school hours with its own attendance code, and the running session
-// is the current one. Identifiers call attendance codes letters.
+// streaks and caches them. The running session is the current one.
 
 // firstBatchDays is the number of days that AbsentDays reads first. Most streaks end within them.
 const firstBatchDays = 7

@@ -10,9 +10,8 @@ import (
 // unknowns finds the absences on class lists that are not certain. If too few members of a class have checked in, the
 // card reader may have been off. A missing check-in then proves nothing, and the member gets the code Unknown.
 //
-// [store.Turnouts] makes that decision from a group's turnout: how many of its members have come to a session, a block
-// of school hours. unknowns passes it the members that Rolls has cached, so that one check-in does not make a page
-// reevaluate the whole class.
+// [store.Turnouts] makes that decision from a group's turnout: how many of its members have come to a session. unknowns
+// passes it the members that Rolls has cached, so that one check-in does not make a page reevaluate the whole class.
 type unknowns struct {
 	rolls    *Rolls
 	all      attendees

@@ -16,7 +16,7 @@ import (
 
 const signInDialog = `document.querySelector("#sign-in-again")`
 
-// expireSignIn ends the session of a tab's browser, and returns a function that undoes that.
+// expireSignIn ends the sign-in of a tab's browser, and returns a function that undoes that.
 func (p *tab) expireSignIn() (restore func() error) {
 	p.t.Helper()
 	restore, err := p.ExpireCookie(p.base, "hadir_session")
@@ -202,7 +202,7 @@ const editForms = `(() => {
 	return edited.map((form) => form.getAttribute("action"));
 })()`
 
-// TestEveryFormOutlivesItsSignIn submits the forms of every page without a session.
+// TestEveryFormOutlivesItsSignIn submits the forms of every page without a sign-in.
 // TestEveryLinkAndFormOfEveryPageWorks in tests/http checks their refusals, and what a browser without JavaScript
 // shows.
 func TestEveryFormOutlivesItsSignIn(t *testing.T) {

@@ -112,7 +112,7 @@ func (s school) dayMarks(query string) string {
 	return strings.NewReplacer(" 0", "", " offline", "", " no_check_out", "").Replace(strings.Join(days, ", "))
 }
 
-// The results of the method letters for "?" (not taken). An absence is not taken in a class without punctual check-ins
+// The results of the method dayMarks for "?" (not taken). An absence is not taken in a class without punctual check-ins
 // and without a roll call.
 const (
 	unknown     = "unknown"

@@ -75,7 +75,7 @@ func (s *generator) beginYear(day attendance.Day) {
 	s.do(graduations...)
 }
 
-// closeMonth stores a revision for each class. It has no letters, which only a judge could fill in.
+// closeMonth stores a revision for each class. It has no codes, which only an evaluation could fill in.
 func (s *generator) closeMonth(month attendance.DayRange) {
 	for class := uint64(1); class <= uint64(s.Classes()); class++ {
 		x := attendance.Closing{GroupID: class, Month: month.Since, Revision: 1, Name: s.className(int(class))}

@@ -1,5 +1,5 @@
-// Package activity tracks when each login session contacted a node. This reveals whether a phone that claims to have
-// been offline was in fact online. [Devices] tracks the same for kiosks, screens and attendance machines.
+// Package activity tracks when each sign-in contacted a node. This reveals whether a phone that claims to have been
+// offline was in fact online. [Devices] tracks the same for kiosks, screens and attendance machines.
 //
 // Each node keeps its own [Log] in memory, because replicating it would turn every read into a write. A reported
 // contact is therefore certain, but a contact may be missing if its node has restarted or is unreachable.
@@ -24,7 +24,7 @@ type Peers interface {
 	Answer(question string, f cluster.Answerer)
 }
 
-// SignIn identifies a user's login session in one browser or API client.
+// SignIn identifies a user's sign-in in one browser or API client.
 type SignIn struct {
 	User   uint64
 	ID     attendance.SignInID
@@ -35,7 +35,7 @@ const (
 	question = "activity.times"
 	// askTimeout bounds how long a node that hangs can delay an offline check-in.
 	askTimeout = 250 * time.Millisecond
-	// minSweep is the number of sessions at which Note first removes the idle ones.
+	// minSweep is the number of sign-ins at which Note first removes the idle ones.
 	minSweep = 10_000
 
 	minute attendance.Millis = 60_000
@@ -45,14 +45,14 @@ const (
 // phone that has just reconnected therefore cannot displace its earlier time.
 type times [3]attendance.Millis
 
-// Log records the recent requests of each login session at this node. Its methods may be called concurrently.
+// Log records the recent requests of each sign-in at this node. Its methods may be called concurrently.
 type Log struct {
 	peers Peers
 	log   *slog.Logger
 
 	mu       sync.Mutex
 	bySignIn map[SignIn]times
-	sweepAt  int // number of sessions at which Note next removes the idle ones
+	sweepAt  int // number of sign-ins at which Note next removes the idle ones
 }
 
 // New returns an empty log, which answers the other nodes from now on.
@@ -62,7 +62,7 @@ func New(peers Peers, log *slog.Logger) *Log {
 	return l
 }
 
-// Note records a request of a session. The session's times are kept for at least attendance.MaxClaimAge after its last
+// Note records a request of a sign-in. The sign-in's times are kept for at least attendance.MaxClaimAge after its last
 // request, because an offline check-in may arrive that late.
 func (l *Log) Note(s SignIn, now attendance.Millis) {
 	l.mu.Lock()
@@ -82,7 +82,7 @@ func (l *Log) Note(s SignIn, now attendance.Millis) {
 	}
 }
 
-// OnlineAt returns the time of a session's last known request to any node between claimed and received, or 0. For
+// OnlineAt returns the time of a sign-in's last known request to any node between claimed and received, or 0. For
 // example, a phone claims an offline check-in at 06:50, and delivers it at 08:00. A request at 07:20 shows that the
 // phone could have delivered it earlier. OnlineAt ignores a minute at each end, in which an honest phone loses and
 // regains its connection. It waits for the other nodes.

@@ -10,7 +10,8 @@ import (
 )
 
 // This file detects files that cannot be read as a table, so that the error can tell the user what was uploaded, such
-// as a PDF or an old .xls file. In each list of formats the first match wins, and an empty mark matches everything.
+// as a PDF or an old .xls file. In each list of formats the first match wins, and an empty signature matches
+// everything.
 
 // otherFormat is an unsupported file format. It is detected only so that the error can name it.
 type otherFormat struct {
@@ -28,7 +29,7 @@ func (f otherFormat) err() error {
 
 const oldExcel = "Excel 97-2003 (.xls)"
 
-// signatures are the formats whose mark is at the start of the file.
+// signatures are the formats whose signature is at the start of the file.
 var signatures = []otherFormat{
 	{"%PDF-", invalid.NoTable, "PDF"},
 	{`{\rtf`, invalid.NoTable, "RTF"},
@@ -51,7 +52,8 @@ var signatures = []otherFormat{
 	{"\x00\x00\xfe\xff", invalid.Encoding, ""},
 }
 
-// streams are the formats whose mark is the name of a stream in a compound file, the container of Office before 2007.
+// streams are the formats whose signature is the name of a stream in a compound file, the container of Office before
+// 2007.
 var streams = []otherFormat{
 	{"EncryptedPackage", invalid.Protected, ""},
 	{"WordDocument", invalid.NoTable, "Word"},
@@ -59,7 +61,7 @@ var streams = []otherFormat{
 	{"", invalid.OtherFormat, oldExcel},
 }
 
-// archives are the formats whose mark begins the name of an entry in a ZIP file.
+// archives are the formats whose signature begins the name of an entry in a ZIP file.
 var archives = []otherFormat{
 	{"xl/workbook.bin", invalid.OtherFormat, "Excel Binary (.xlsb)"},
 	{"word/", invalid.NoTable, "Word"},
@@ -71,7 +73,7 @@ var archives = []otherFormat{
 	{"", invalid.Archive, "ZIP"},
 }
 
-// markups are the XML formats, whose mark occurs near the start of the file.
+// markups are the XML formats, whose signature occurs near the start of the file.
 var markups = []otherFormat{
 	{"<workbook", invalid.OtherFormat, "XML Spreadsheet 2003"},
 	{":workbook ", invalid.OtherFormat, "XML Spreadsheet 2003"},

@@ -12,8 +12,8 @@ import (
 )
 
 // This file reads what a guardian sees on a pupil's page: whether the child is at school, and the attendance of other
-// days. A session is a block of school hours, such as 07:00 to 14:00. A mark is the attendance in one session: a code
-// such as Present or Absent, with its times. A Verdict contains the marks of one day.
+// days. A mark is the attendance in one session: a code such as Present or Absent, with its times. A DayResult contains
+// the marks of one day.
 
 // Child contains the data that a guardian sees about a pupil. It is valid as long as the transaction of the
 // access.Scope from which it was read.
@@ -31,7 +31,7 @@ type Child struct {
 
 	Exit attendance.Exit // the note by which the child is out of school now; zero for none
 
-	Days attendance.DayRange // the days for which Verdict may be called
+	Days attendance.DayRange // the days for which Result may be called
 
 	hasEnded bool // the last session of the day has ended
 	person   register.Person

@@ -19,7 +19,7 @@
 //   - A lock and the expiry of a slip block only new devices that use the slip.
 //   - The use of a one-time key is committed to the log, so the cluster accepts the key once. The key reveals nothing
 //     about the link's secret.
-//   - A token becomes invalid when the link, the guardian's phone number or the session secret changes. The state
+//   - A token becomes invalid when the link, the guardian's phone number or the sign-in secret changes. The state
 //     machine rechecks this for every leave request.
 //   - A withdrawal changes no attendance code of a day that has begun.
 //   - While check-ins may be missing, the current day is never shown as an absence.

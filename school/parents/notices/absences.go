@@ -19,7 +19,7 @@ func (v *view) absences(pupil uint64, day attendance.Day) (attendance.Halves, er
 
 	days := recap.Semester(day)
 	days.Until = min(days.Until, v.today+1)
-	// Letters returns each user's attendance code for each session.
+	// Codes returns each user's attendance code for each session.
 	byUser, err := v.Turnouts(days, v.now).Codes([]uint64{pupil})
 	if err != nil {
 		return 0, err

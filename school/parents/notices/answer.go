@@ -15,9 +15,9 @@ import (
 )
 
 // A message about an absence may stay unsent: it has failed, it is held because a check-in may be missing, or the
-// school has no phone number. Staff then see an open item for the pupil's session (block of school hours). This file
-// applies their answer: send the message anyway, discard it, or record that they have told the parents themselves. A
-// notice is the stored state of one message to one phone.
+// school has no phone number. Staff then see an open item for the pupil's session. This file applies their answer: send
+// the message anyway, discard it, or record that they have told the parents themselves. A notice is the stored state of
+// one message to one phone.
 
 // Act is the action that a person takes on the unsent messages about a pupil's session. The values appear in the API.
 type Act string

@@ -38,7 +38,7 @@ func ReadOffer(s *access.Scope, c *access.Caller, keys items.Keys) (o Offer, err
 	}
 
 	for _, f := range guardians {
-		// The caller's session id is derived from the phone number with which the link was opened.
+		// The caller's sign-in id is derived from the phone number with which the link was opened.
 		if g, _ := f.Content.(attendance.Guardian); link.SignIn(g.Phone) == c.Sender().SignIn {
 			o.IsOpen = settings.Enabled && settings.Arrivals && g.Phone.IsMobile()
 			o.IsChosen = o.IsChosen || g.Choice.Arrivals

@@ -7,10 +7,9 @@ import (
 
 // Whether a pupil's absence can be trusted depends on the rest of the class. If 20 of 30 pupils have no check-in, the
 // card reader has probably failed. This file summarises a class's attendance for the rules in hold.go, which compute
-// holds: reasons to delay a message to guardians. A session is a block of school hours, such as 07:00 to 14:00. A gate
-// is a device at which pupils check in.
+// holds: reasons to delay a message to guardians. A gate is a device at which pupils check in.
 
-// classSession identifies one session of one class.
+// classSession identifies one sign-in of one class.
 type classSession struct {
 	class   uint64
 	day     attendance.Day
@@ -59,7 +58,7 @@ func readClassCounts(v *view, s classSession) (t classCounts, err error) {
 
 	t = classCounts{pupils: make(map[uint64]pupilState), dayBegins: v.Params().Zone.Start(s.day), opens: v.now}
 	for _, id := range members {
-		// letters returns the pupil's attendance codes and school hours on the day.
+		// codes returns the pupil's attendance codes and school hours on the day.
 		l, err := v.dayCodes(id, s.day)
 		if err != nil {
 			return t, err

@@ -17,9 +17,8 @@ import (
 )
 
 // This file sends one message through the school's WhatsApp or SMS gateway, and stores the result. A notice is the
-// stored state of one message to one phone. Most notices report a pupil's absence or lateness in a session (block of
-// school hours). The others are bulletins, such as an arrival or departure (a passage) or a one-time sign-in link (a
-// key).
+// stored state of one message to one phone. Most notices report a pupil's absence or lateness in a session. The others
+// are bulletins, such as an arrival or departure (a passage) or a one-time sign-in link (a key).
 
 const (
 	// maxUnsure is the number of lost or unclear responses after which a notice waits for a person. Each of those

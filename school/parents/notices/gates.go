@@ -16,8 +16,8 @@ import (
 // request from it.
 //
 // A doubt about a gate becomes a hold: a reason to delay the message about an absence. The due time of that message is
-// normally the cut-off, at which missing pupils become absent. The examples use a school session that accepts check-ins
-// from 05:30 on (its opening), and has its cut-off at 08:00.
+// normally the cut-off, at which missing pupils become absent. The examples use a session that accepts check-ins from
+// 05:30 on (its opening), and has its cut-off at 08:00.
 
 const (
 	// heardDays is the number of school days after its last request for which a gate counts as in use.

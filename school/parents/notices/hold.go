@@ -16,8 +16,8 @@ import (
 // reasons to delay a message until the doubt ends, or until a person decides to send it.
 //
 // A notice is the stored state of one message, and a retraction is a notice that corrects an earlier message. A gate is
-// a device at which pupils check in. The examples use a session (block of school hours) that accepts check-ins from
-// 05:30 on, and has its cut-off at 08:00: pupils who are missing then become absent.
+// a device at which pupils check in. The examples use a session that accepts check-ins from 05:30 on, and has its
+// cut-off at 08:00: pupils who are missing then become absent.
 
 // Reason is the reason why a message is held. The values appear in the API. "With" names the fields of [Hold] that a
 // reason sets.

@@ -297,7 +297,7 @@ func (s *Sender) keyMessage(v *view, reserved store.Notice) (none gateway.Messag
 	return v.settings.Message(gateway.GuardianKey, c), nil
 }
 
-// KeyCode returns the secret part of the URL of the key n. It is derived from the session secret, so it need not be
+// KeyCode returns the secret part of the URL of the key n. It is derived from the sign-in secret, so it need not be
 // stored. It begins with the id of n and a hyphen.
 func KeyCode(tx *store.ReadTx, n store.Notice) (string, error) {
 	secret, err := access.SignInSecret(tx)

@@ -11,8 +11,8 @@ import (
 )
 
 // This file keeps messages from waking guardians at night, and delays a correction that may come from a wrong clock. A
-// notice is the stored state of one message, and a retraction is a notice that corrects an earlier message. A session
-// is a block of school hours. It opens, that is, accepts check-ins, some time before its start.
+// notice is the stored state of one message, and a retraction is a notice that corrects an earlier message. It opens,
+// that is, accepts check-ins, some time before its start.
 
 // Messages normally wait between these times, by the school's clock.
 const (

@@ -19,8 +19,8 @@ import (
 // example, the message has failed, or the school has no phone number. This file finds the open items that a caller may
 // see.
 //
-// A session is a block of school hours. A notice is the stored state of one message to one phone. A contact status
-// states whether the guardians were notified about one session. A day is settled if its notices need no more work.
+// A notice is the stored state of one message to one phone. A contact status states whether the guardians were notified
+// about one session. A day is settled if its notices need no more work.
 
 // keptDays is the number of days for which an open item stays listed. It is longer than the holiday between two
 // semesters.
@@ -267,7 +267,7 @@ func (x *openIndex) apply(v *view, e attendance.Event) error {
 
 	// One pupil's check-in may decide whether the absences of all others are known.
 	for d := range x.validUntil {
-		// effect.Letters means that attendance codes may have changed.
+		// effect.Codes means that attendance codes may have changed.
 		if effect.Days.Has(d.day) && (effect.Codes || effect.Everyone || slices.Contains(pupils, d.pupil)) {
 			x.validUntil[d] = 0
 		}

@@ -8,9 +8,8 @@ import (
 )
 
 // A passage is an arrival or a departure. This file decides which passages are reported to the guardians who have
-// subscribed to them. The stored message is a bulletin: one that reports no attendance code. A session is a block of
-// school hours, and its mark contains the pupil's code and times. A remote check-in is one that may have been sent from
-// outside the school.
+// subscribed to them. The stored message is a bulletin: one that reports no attendance code. A session's mark contains
+// the pupil's code and times. A remote check-in is one that may have been sent from outside the school.
 const (
 	// passageWait is the time in which a pupil can correct a wrong button: "out" at 10:00:00 and "in" at 10:00:20 cause
 	// no message. A bulletin about an illness waits as long.

@@ -13,10 +13,10 @@ import (
 // needs a notice for each phone. If the pupil arrives at 08:20, an unsent notice is withdrawn, and a sent one needs a
 // retraction: a second message that corrects it.
 //
-// A notice is the stored state of one message to one phone. A session is a block of school hours, and a mark is a
-// pupil's attendance in one session: a code with its times. An absence without evidence has the code Unknown. The
-// examples use a session from 07:00 to 14:00 with its cut-off at 08:00, when missing pupils become absent. A remote
-// check-in is one that may have been sent from outside the school.
+// A notice is the stored state of one message to one phone. A mark is a pupil's attendance in one session: a code with
+// its times. An absence without evidence has the code Unknown. The examples use a session from 07:00 to 14:00 with its
+// cut-off at 08:00, when missing pupils become absent. A remote check-in is one that may have been sent from outside
+// the school.
 
 const (
 	second attendance.Millis = 1_000
@@ -73,8 +73,7 @@ func (v *view) register(day attendance.Day) (*store.Register, error) {
 	return v.registers[day], nil
 }
 
-// dayCodes contains one person's attendance codes, which pages show as letters, and marks for one day, with the input
-// that they were computed from.
+// dayCodes contains one person's attendance codes and marks for one day, with the input that they were computed from.
 type dayCodes struct {
 	user  attendance.User
 	day   attendance.Day

@@ -46,8 +46,8 @@ func (ts recentChanges) forget(before attendance.Millis) {
 	}
 }
 
-// lastChange returns the time of the last recent event that may have changed the attendance code of a session (a block
-// of school hours, counted from 1); 0 for none.
+// lastChange returns the time of the last recent event that may have changed the attendance code of a session (counted
+// from 1); 0 for none.
 //
 // An event counts if it concerns any time from the first moment at which the day accepts check-ins to the end of this
 // session. A check-out of 10:00 can make a pupil absent from 13:00 to 16:00. An arrival at 12:50 cannot change the

@@ -4,8 +4,7 @@ import "github.com/hadir-school/hadir/attendance"
 
 // A restore from a backup loses what happened after the backup, including check-ins and the record of sent messages.
 // This file keeps that loss from causing a wrong or repeated retraction, which is a message that corrects an earlier
-// message to a guardian. A session is a block of school hours, and an observation is a teacher's statement that a pupil
-// was present or missing.
+// message to a guardian. An observation is a teacher's statement that a pupil was present or missing.
 
 // isUnknownAfterRestore reports whether there is too little evidence to call a pupil absent, and a restore may have
 // lost the pupil's check-in.

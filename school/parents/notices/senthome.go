@@ -11,8 +11,7 @@ import (
 
 // This file informs guardians that their child was sent home ill. If the entry was a mistake and is withdrawn, a second
 // message with the topic StayedTopic retracts the first. "Illness" in the names here covers both messages. Each is
-// stored as a bulletin: the record of a message that reports no attendance code. A session is a block of school hours,
-// and a note is a stored request for leave.
+// stored as a bulletin: the record of a message that reports no attendance code. A note is a stored request for leave.
 
 const (
 	// maxSentHome bounds the bulletins to one phone about the illness of one day: two entries, each with a retraction.

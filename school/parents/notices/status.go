@@ -10,9 +10,9 @@ import (
 )
 
 // This file answers a teacher's question: do the parents know that this pupil is absent? It summarises the notices,
-// which are the stored messages to each phone, as one status for each session (block of school hours). A status that
-// staff must follow up is an open item. A hold is a reason to delay a message, such as an offline card reader, and a
-// retraction is a message that corrects an earlier one.
+// which are the stored messages to each phone, as one status for each session. A status that staff must follow up is an
+// open item. A hold is a reason to delay a message, such as an offline card reader, and a retraction is a message that
+// corrects an earlier one.
 
 // Status states whether a pupil's parents were notified. The values appear in the API.
 type Status string
@@ -47,7 +47,7 @@ func (s Status) IsOpen() bool {
 	}
 }
 
-// PupilSession identifies one session of one pupil.
+// PupilSession identifies one sign-in of one pupil.
 type PupilSession struct {
 	UserID  uint64
 	Day     attendance.Day

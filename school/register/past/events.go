@@ -17,7 +17,7 @@ type factID struct {
 // apply discards the days that an event may have changed.
 func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	effect := e.Effect(tx.Params().Zone)
-	// Letters is whether the event may have changed any attendance code.
+	// Codes is whether the event may have changed any attendance code.
 	if !effect.Codes || x.keepsRole(e) {
 		return nil
 	}

@@ -14,8 +14,8 @@ import (
 // be slow, so a Counter loads it once and then follows new events.
 //
 // A record is an accepted check-in or check-out. A mark is a teacher's answer in a roll call or lesson, and a
-// correction sets an attendance code or a time by hand. A session is a block of school hours. A user's running session
-// is the current one; at 02:00, it may be a night that began yesterday.
+// correction sets an attendance code or a time by hand. A user's running session is the current one; at 02:00, it may
+// be a night that began yesterday.
 
 // One step reads at most maxEvents events, and the corrections of at most maxUsers users.
 const (
@@ -249,7 +249,7 @@ func (c *count) scheduleOf(tx source, user uint64) (attendance.EvalInput, error)
 // addEvent counts an event. It returns store.ErrRebuild for an event that may change which records count.
 func (c *count) addEvent(tx source, e attendance.Event) error {
 	effect := e.Effect(tx.Params().Zone)
-	// Letters is whether the event may have changed any attendance code.
+	// Codes is whether the event may have changed any attendance code.
 	if !effect.Codes {
 		return nil
 	}

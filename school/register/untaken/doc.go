@@ -1,6 +1,6 @@
-// Package untaken finds the sessions in which attendance was not taken, so that the pages can ask staff to enter it. A
-// session is a block of school hours with one roll call, such as a morning. In an untaken session, neither a check-in
-// point at the gate nor a teacher has recorded who was present, and a pupil's attendance code is [attendance.Unknown].
+// Package untaken finds the sessions in which attendance was not taken, so that the pages can ask staff to enter it. In
+// an untaken session, neither a check-in point at the gate nor a teacher has recorded who was present, and a pupil's
+// attendance code is [attendance.Unknown].
 //
 // A homeroom teacher is asked about the days that teachers may still edit. The administrator is asked about all days in
 // open months, whose reports have not been closed for signing. If no class has attendance for a day, the administrator

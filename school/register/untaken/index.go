@@ -14,9 +14,8 @@ const maxLag = 20_000
 
 const minute attendance.Millis = 60_000
 
-// Index caches for each class and day whether attendance was taken in its sessions. A session is a block of school
-// hours with one roll call, such as a morning. The index reevaluates a day only after an event that may affect it. The
-// zero value is ready for use, and its methods may be called concurrently.
+// Index caches for each class and day whether attendance was taken in its sessions. The index reevaluates a day only
+// after an event that may affect it. The zero value is ready for use, and its methods may be called concurrently.
 type Index struct {
 	// mu is held while one class is evaluated.
 	mu       sync.Mutex
@@ -112,7 +111,7 @@ func evaluate(
 }
 
 // countDay returns the state of a day from the attendance codes of a class's pupils. index is the day's position in
-// their Letters.
+// their Codes.
 func countDay(evaluated []store.UserCodes, class uint64, day attendance.Day, index int) (state classDay) {
 	var come, missing [attendance.MaxSessions]int
 	for i := range evaluated {
@@ -157,7 +156,7 @@ func (x *Index) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
 // apply removes from the cache the days that an event may have changed.
 func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	effect := e.Effect(tx.Params().Zone)
-	// Letters is whether the event may have changed any attendance code.
+	// Codes is whether the event may have changed any attendance code.
 	if !effect.Codes {
 		return nil
 	}

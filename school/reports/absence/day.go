@@ -31,7 +31,7 @@ type Class struct {
 }
 
 // ReadDay returns the absentees of a day, from each class's attendance report (a sheet of package recap). A day may
-// have two sessions, or blocks of school hours. A pupil who has missed only one of them is listed, too.
+// have two sessions. A pupil who has missed only one of them is listed, too.
 func ReadDay(ctx context.Context, s *access.Scope, day attendance.Day) (Day, error) {
 	sheets, err := recap.ReadEach(s, recap.Selection{Days: day.Only(), View: recap.Totals}, ctx.Err)
 	if err != nil {

@@ -13,8 +13,7 @@ import (
 )
 
 // Open contains the outstanding tasks that should be resolved before a month is closed, which freezes its attendance
-// reports for signing. An example is a day on which 7A had no roll call. A session is a block of school hours with its
-// own attendance code, such as a morning.
+// reports for signing. An example is a day on which 7A had no roll call.
 type Open struct {
 	Rolls    []Roll
 	Requests []attendance.Fact // leave requests that wait for a decision

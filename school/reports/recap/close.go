@@ -31,7 +31,7 @@ var (
 		fmt.Sprintf("A group with more than %d people cannot be closed.", attendance.MaxLines))
 )
 
-// ErrNotTaken is returned by [CloseIfTaken] if attendance was not taken in some session (a block of school hours).
+// ErrNotTaken is returned by [CloseIfTaken] if attendance was not taken in some session.
 var ErrNotTaken = errors.New("the month has sessions that are not taken")
 
 // IsTooLong reports whether the sheet has more rows than a revision can store.

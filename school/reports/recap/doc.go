@@ -1,9 +1,9 @@
-// Package recap builds the monthly and semester attendance reports of groups, and closes months. Closing a month
-// stores its results as a revision: an immutable copy, numbered from 1, whose fingerprint is printed on the signed
-// paper. A report (rekap) has an attendance code for each person and session (a block of school hours), such as H
-// (present), T (late), S (sick), I (excused) or A (absent). A sheet is the report of one group. A report card is the
-// view of a sheet that totals each pupil's missed days. The facts are the stored data from which codes are computed,
-// such as check-ins, teachers' marks, notes about sickness or leave, and corrections by hand.
+// Package recap builds the monthly and semester attendance reports of groups, and closes months. Closing a month stores
+// its results as a revision: an immutable copy, numbered from 1, whose fingerprint is printed on the signed paper. A
+// report (rekap) has an attendance code for each person and session, such as H (present), T (late), S (sick), I
+// (excused) or A (absent). A sheet is the report of one group. A report card is the view of a sheet that totals each
+// pupil's missed days. The facts are the stored data from which codes are computed, such as check-ins, teachers' marks,
+// notes about sickness or leave, and corrections by hand.
 //
 // [Read] returns a [Sheet] per group. [Sheet.Table] produces the single table behind the screen, print, XLSX and CSV
 // views. [RunReport] writes a large file in a job, [ReadList] lists the groups of a large school, and [SchoolOf]

@@ -13,7 +13,7 @@ import (
 // empty cells for the days in the other class.
 //
 // Closing a month stores its sheet as a revision, an immutable copy with one line per person. A report card is the view
-// that totals each pupil's missed days. Identifiers call attendance codes letters.
+// that totals each pupil's missed days.
 
 // storedRows returns the rows of a revision.
 func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {

@@ -105,8 +105,8 @@ func (s Sheet) differsBeyond(users []uint64) bool {
 	return !slices.EqualFunc(others(last), others(s.next()), last.Vouches)
 }
 
-// MaxCodes limits the attendance codes ("letters") in one request: the number of people times the number of days. It
-// allows a semester of 1,600 pupils. A background job may read more.
+// MaxCodes limits the attendance codes in one request: the number of people times the number of days. It allows a
+// semester of 1,600 pupils. A background job may read more.
 const MaxCodes = 300_000
 
 var (
@@ -358,8 +358,8 @@ func (s *Sheet) sum() {
 	}
 }
 
-// CodesOf returns the attendance codes of a day's computed result, one for each session (block of school hours). On a
-// future day, every session has the code NotYet, even if leave is already approved.
+// CodesOf returns the attendance codes of a day's computed result, one for each session. On a future day, every session
+// has the code NotYet, even if leave is already approved.
 func CodesOf(v attendance.DayResult, future bool) attendance.DayCodes {
 	return counted(v.Codes(), future)
 }

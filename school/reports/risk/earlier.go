@@ -8,7 +8,7 @@ import (
 )
 
 // withEarlier returns the pupil with the totals from a paper register that a period includes, as the report card has
-// them. Those totals replace the attendance codes of their dates, so the result's Letters are empty on these dates.
+// them. Those totals replace the attendance codes of their dates, so the result's Codes are empty on these dates.
 func (m member) withEarlier(period attendance.DayRange) (_ member, err error) {
 	m.earlier, m.omitsEarlier, err = recap.ReadEarlier(m.tx, m.ID, period)
 	if err != nil || len(m.earlier) == 0 {

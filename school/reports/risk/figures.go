@@ -28,9 +28,9 @@ type Trend struct {
 // Points returns the rise of the missed share in percentage points. It is negative for a pupil who improves.
 func (t Trend) Points() int { return t.Recent - t.Earlier }
 
-// figuresOf returns the statistics of consecutive days with their tally. Each day has one attendance code per session,
-// a block of school hours. A streak follows the rule of register.AbsentDays: it skips days without a decided and known
-// attendance code, and ends at any session with a code other than A.
+// figuresOf returns the statistics of consecutive days with their tally. Each day has one attendance code per session.
+// A streak follows the rule of register.AbsentDays: it skips days without a decided and known attendance code, and ends
+// at any session with a code other than A.
 func (r Rule) figuresOf(tally recap.Tally, days []attendance.DayCodes) Figures {
 	f := Figures{Tally: tally, rule: r}
 	for _, codes := range days {

@@ -21,8 +21,6 @@ import (
 // This file contains the scan that all reports of this package share. It reads the members of the selected classes in
 // batches, one read transaction for each batch, and passes each person's attendance codes to the report.
 //
-// Identifiers call attendance codes letters, and computing them judging. A session is a block of school hours with one
-// code, such as a morning.
 
 // codesPerRead limits the number of people times the number of days in one read transaction. It allows a semester of
 // about 200 pupils. A class is never split, because a missing check-in counts as an absence only if enough classmates
@@ -60,7 +58,7 @@ type Survey struct {
 	Params attendance.Params
 	// Evaluated contains the days that are evaluated: the selected days up to today.
 	Evaluated attendance.DayRange
-	// Coverage is the part of Judged in which the members' attendance counts.
+	// Coverage is the part of Evaluated in which the members' attendance counts.
 	Coverage attendance.Coverage
 	// Classes lists all classes that the caller may select, sorted by grade and name.
 	Classes []attendance.Group

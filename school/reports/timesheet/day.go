@@ -9,9 +9,8 @@ import (
 )
 
 // This file computes one day of a staff timesheet (a sheet): when the person arrived and left, how long she worked, and
-// why she was away. A session is a scheduled block of working hours. A mark is a session's computed attendance code
-// with its times, and a note is a report of sickness or leave. The recap is the monthly attendance report of package
-// recap.
+// why she was away. A mark is a session's computed attendance code with its times, and a note is a report of sickness
+// or leave. The recap is the monthly attendance report of package recap.
 
 // Kind is the category in which a timesheet counts a session. It is the session's attendance code, except that the
 // reason of a leave note separates annual leave from Excused, and official travel from OnDuty.
@@ -159,7 +158,7 @@ func (t Totals) minutes() attendance.WorkMinutes {
 	return attendance.WorkMinutes{Worked: t.Worked, Late: t.Late, Early: t.Early}
 }
 
-// dayOf returns a day of a person as of now. f is the person's attendance data, and verdict the day's computed marks.
+// dayOf returns a day of a person as of now. f is the person's attendance data, and result the day's computed marks.
 func dayOf(f attendance.EvalInput, result attendance.DayResult, date attendance.Day, now attendance.Millis) Day {
 	today, _ := f.Zone.Day(now)
 	codes := recap.CodesOf(result, date > today)

@@ -13,9 +13,9 @@ import (
 
 // This file lays out staff timesheets as tables: one person's days, or a summary with a row for each person.
 //
-// A session is a scheduled block of working hours. A remote check-in may have been made away from school, and a
-// doubtful check-in is one whose direction was inferred or that adds no time. A revision is the immutable copy of the
-// results that is stored when a month is closed. NIP is the staff number.
+// A remote check-in may have been made away from school, and a doubtful check-in is one whose direction was inferred or
+// that adds no time. A revision is the immutable copy of the results that is stored when a month is closed. NIP is the
+// staff number.
 
 // layout lays out the rows of a table in a language.
 type layout struct {

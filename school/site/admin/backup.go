@@ -24,7 +24,7 @@ type Archive interface {
 }
 
 // CheckBackup returns an error unless the caller may take a backup. plain means an unencrypted backup. It contains the
-// secret that signs login sessions, so it needs a signed-in user; an API token is not enough.
+// secret that signs the tokens of sign-ins, so it needs a signed-in user; an API token is not enough.
 func CheckBackup(c *access.Caller, plain bool) error {
 	if plain && !c.HasSignIn() {
 		return access.ErrNeedsSignIn

@@ -37,8 +37,8 @@ func StartJob(ctx context.Context, all Jobs, c *access.Caller, kind string, spec
 		return jobs.Job{}, err
 	}
 
-	// An API client may start a job and sign out. So the job depends on no single login session. It still depends on
-	// the user's role, and on the counters (epochs) that are raised to end all sessions at once.
+	// An API client may start a job and sign out. So the job depends on no single sign-in. It still depends on the
+	// user's role, and on the counters (epochs) that are raised to end all sign-ins at once.
 	sender := c.Sender()
 	sender.SignIn = 0
 	job, err := all.Start(ctx, jobs.Task{

@@ -16,8 +16,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A time correction (a "shift") moves the check-ins that a wrong server clock has misdated. Before an administrator
-// accepts a proposed correction (an "offer"), this file counts its effects, such as "212 change from late to present".
+// A time correction moves the check-ins that a wrong server clock has misdated. Before an administrator accepts a
+// proposed correction (an "offer"), this file counts its effects, such as "212 change from late to present".
 
 const (
 	// maxQuickBytes is the size of a state that an SSD copies in about a second.
@@ -27,8 +27,8 @@ const (
 	previewTimeout     = 15 * time.Second
 )
 
-// CodeChange counts the sessions whose attendance code would change in the same way. A session is one person's block of
-// school hours, such as a morning. The code 0 means that the person has no such session.
+// CodeChange counts the sessions whose attendance code would change in the same way. The code 0 means that the person
+// has no such session.
 type CodeChange struct {
 	From, To attendance.Code
 	Count    int

@@ -28,7 +28,7 @@ func MayBeStranger(tx *store.ReadTx, h hosting.Hosting, isOutside bool) (bool, e
 	return s.IsDirect, nil
 }
 
-// CheckSignIn returns access.ErrNoSignIn if the request may come from the internet, and the caller's session may have
+// CheckSignIn returns access.ErrNoSignIn if the request may come from the internet, and the caller's sign-in may have
 // been opened with a guessable password.
 func CheckSignIn(tx *store.ReadTx, c *access.Caller) error {
 	isExposed, err := MayBeStranger(tx, c.Hosting(), c.ThroughTunnel())

@@ -13,8 +13,8 @@ import (
 // This file lists a person's recent sign-ins and downloads through the tunnel, the proxy for requests from the
 // internet, so that the person can notice a misuse of the account.
 
-// A person sees at most maxUses sign-ins and maxUses downloads from the last usesSpan, which is as long as a login
-// session.
+// A person sees at most maxUses sign-ins and maxUses downloads from the last usesSpan, which is as long as a sign-in
+// lasts.
 const (
 	maxUses  = 20
 	usesSpan = 30 * attendance.DayMillis
