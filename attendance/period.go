@@ -36,9 +36,13 @@ func EvaluateDays(f EvalInput, p DayRange, asOf Millis) ([]DayCodes, []OwnTurnou
 	near.Entered, near.known = make([]Fact, 0, len(f.Entered)), &known
 	near.Records = make([]Sighting, 0, min(len(f.Records), 2*daysPerBatch))
 	member, arrivals := f.daysAsMember(), f.ordinaryArrivals(p)
+	factDays := make([]DayRange, len(f.Entered))
+	for i := range f.Entered {
+		factDays[i] = f.Entered[i].Days()
+	}
 	for since := p.Since; since < p.Until; since += daysPerBatch {
 		days := DayRange{since, min(since+daysPerBatch, p.Until)}
-		near.selectFrom(&f, days)
+		near.selectFrom(&f, factDays, days)
 		for day := days.Since; day < days.Until; day++ {
 			if !member.Overlaps(day.Only()) {
 				continue
@@ -91,12 +95,12 @@ func (f *EvalInput) codes(day Day, asOf Millis) (l DayCodes, own OwnTurnouts) {
 }
 
 // selectFrom fills f with only those facts, records and observations of all that can affect days, and caches the
-// sessions of those days.
-func (f *EvalInput) selectFrom(all *EvalInput, days DayRange) {
+// sessions of those days. factDays contains the days of each fact in all.Entered.
+func (f *EvalInput) selectFrom(all *EvalInput, factDays []DayRange, days DayRange) {
 	adjacent := days.Widen(1)
 	f.Entered = f.Entered[:0]
 	for i := range all.Entered {
-		if !all.Entered[i].Days().Within(adjacent).IsEmpty() {
+		if !factDays[i].Within(adjacent).IsEmpty() {
 			f.Entered = append(f.Entered, all.Entered[i])
 		}
 	}

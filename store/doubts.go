@@ -40,6 +40,12 @@ func (r *ReadTx) restoredAt(f *attendance.EvalInput, day attendance.Day, number 
 		return 0, err
 	}
 
+	// Computing the sessions is expensive, and most days are far from any loss. A session may reach into adjacent days.
+	from, until := f.Zone.Bounds(day.Only().Widen(2))
+	if !lost.Overlap(attendance.Span{From: from, Until: until}) {
+		return 0, nil
+	}
+
 	sessions := f.Sessions(day)
 	if int(number) > len(sessions) {
 		return 0, nil

@@ -234,7 +234,7 @@ func (g *Register) factsAround(
 	// Start with the school's shared data. Load the facts as if the user were still in the earlier groups.
 	f = g.site
 	f.Groups = attendance.WithGroups(groups, day, earlier)
-	if err := g.addEntered(u, &f); err != nil {
+	if err := g.addEntered(u, &f, day.Only().Widen(2).Within(g.period.Widen(1))); err != nil {
 		return f, err
 	}
 	f.Groups = groups

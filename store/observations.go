@@ -53,20 +53,21 @@ func (g *Register) observations(user uint64, groups map[uint64]attendance.DaySet
 		if err != nil {
 			return nil, err
 		}
-		all = withRollCalls(all, calls, user, groups[group])
+		all = g.withRollCalls(all, calls, user, groups[group])
 	}
 	return all, nil
 }
 
 // withRollCalls merges a user's stored observations, rest, with those that calls imply for the user on the given days.
 // Both inputs and the result are sorted.
-func withRollCalls(
+func (g *Register) withRollCalls(
 	rest attendance.Observations, calls []attendance.RollCall, user uint64, days attendance.DaySet,
 ) attendance.Observations {
 	if len(calls) == 0 {
 		return rest
 	}
-	all := make(attendance.Observations, 0, len(rest)+len(calls))
+	all := slices.Grow(g.spare.observations, len(rest)+len(calls))
+	g.spare.observations = nil
 	for i := range calls {
 		o, ok := calls[i].Observation(user)
 		if !ok || !days.Overlaps(o.Day.Only()) {

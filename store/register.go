@@ -29,12 +29,25 @@ type Register struct {
 	closed    map[uint64][]attendance.ClosedMonth // by group; see closedMonths
 
 	prefetched prefetched
+	spare      evidence          // see recycle
 	overlayGap seqRange          // see hasOverlay
 	classDays  attendance.DaySet // see daysWithClasses; nil until it is read
 
 	// The last argument and result of factsFor. The next person usually is in the same class.
 	lastGroups map[uint64]attendance.DaySet
 	lastFacts  []attendance.Fact
+}
+
+// evidence contains the two lists of an [attendance.EvalInput] that grow with each day.
+type evidence struct {
+	records      []attendance.Sighting
+	observations attendance.Observations
+}
+
+// recycle removes the check-ins and the observations from a result of Read. The next Read reuses their memory.
+func (g *Register) recycle(f *attendance.EvalInput) {
+	g.spare = evidence{f.Records[:0], f.Observations[:0]}
+	f.Records, f.Observations = nil, nil
 }
 
 // Register returns a Register for the days in p.
@@ -172,13 +185,15 @@ func (g *Register) entered(u attendance.User) (f attendance.EvalInput, err error
 	if f.Classless, err = g.classless(u, &f); err != nil {
 		return f, err
 	}
-	err = g.addEntered(u, &f)
+	err = g.addEntered(u, &f, g.period.Widen(1))
 	return f, err
 }
 
-// addEntered sets f.Entered to the facts about the user, the site and the groups in f.Groups, in their order.
-func (g *Register) addEntered(u attendance.User, f *attendance.EvalInput) (err error) {
-	if f.Entered, err = g.tx.FactsAbout(u.ID, g.period.Widen(1)); err != nil {
+// addEntered sets f.Entered to the facts about the site, the groups in f.Groups and some days of the user, in their
+// order.
+func (g *Register) addEntered(u attendance.User, f *attendance.EvalInput, days attendance.DayRange) (err error) {
+	f.Entered, err = g.tx.FactsAbout(u.ID, days)
+	if err != nil {
 		return err
 	}
 	for _, fact := range g.factsFor(f.Groups) {
@@ -232,9 +247,11 @@ func (g *Register) facts(u attendance.User) (f attendance.EvalInput, err error) 
 	if f.Claims, err = g.claims(u.ID, from, until); err != nil {
 		return f, err
 	}
-	if f.Records, err = g.sightings(u.ID, from, until); err != nil {
+	f.Records, err = g.sightingsInto(g.spare.records, u.ID, from, until)
+	if err != nil {
 		return f, err
 	}
+	g.spare.records = nil
 	// If a correction has discarded a record, later duplicates of that record count in its place.
 	repeats, err := g.tx.repeatsOfDiscarded(f)
 	if err != nil {
@@ -279,12 +296,19 @@ func (g *Register) evaluatedDays(u attendance.User) (map[uint64]attendance.DaySe
 
 // sightings returns a user's records in the form that Evaluate needs. It includes all that were first seen in [from,
 // until), and possibly some later ones.
-func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []attendance.Sighting, err error) {
+func (g *Register) sightings(user uint64, from, until attendance.Millis) ([]attendance.Sighting, error) {
+	return g.sightingsInto(nil, user, from, until)
+}
+
+// sightingsInto is like sightings, but overwrites buffer if that is large enough.
+func (g *Register) sightingsInto(
+	buffer []attendance.Sighting, user uint64, from, until attendance.Millis,
+) (all []attendance.Sighting, err error) {
 	r := g.tx
 	// A record may have been first seen up to one duplicate window before its own time, by which it is indexed.
 	until += r.params.Window
 	rows := g.userDays(user, attendance.UTCDay(from), attendance.UTCDay(until))
-	all = make([]attendance.Sighting, 0, len(rows))
+	all = slices.Grow(buffer[:0], len(rows))
 	plain := attendance.Sighting{}.With(attendance.Evidence{}, user)
 	for _, row := range rows {
 		if row.at < from || row.at >= until {

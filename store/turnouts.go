@@ -25,6 +25,9 @@ type Turnouts struct {
 	// it to drop an absence whose evidence was undone.
 	Unsigned map[uint64]attendance.DaySet
 
+	// OmitsEvidence makes Codes return UserCodes.Facts without check-ins and observations, which take most of its memory.
+	OmitsEvidence bool
+
 	// Kept optionally returns a group's turnouts from the caller's cache. It may be nil.
 	Kept func(group uint64, day attendance.Day) (_ attendance.Turnouts, ok bool, _ error)
 
@@ -104,45 +107,60 @@ func (t *Turnouts) Codes(users []uint64) ([]UserCodes, error) {
 	if err != nil {
 		return nil, err
 	}
-	register.Prefetch(users)
 
 	all := make([]UserCodes, len(users))
 	t.evaluated = make(map[uint64]evaluatedUser, len(users))
+	var absences []absentCode
 	for i, id := range users {
+		if i%usersPerPrefetch == 0 {
+			register.Prefetch(users[i:min(i+usersPerPrefetch, len(users))])
+		}
 		j := &all[i]
 		if j.User, j.Facts, err = register.Read(id); err != nil {
 			return nil, err
 		}
 		codes, own := attendance.EvaluateDays(j.Facts, t.period, t.asOf)
 		j.Codes, t.evaluated[id] = codes, evaluatedUser{&j.Facts, own}
+		absences = t.appendAbsences(absences, j)
+		if t.OmitsEvidence {
+			register.recycle(&j.Facts)
+		}
 	}
 
-	for i := range all {
-		if err := t.markUnknown(&all[i]); err != nil {
+	// An absence depends on the turnout of the class, so all users had to be evaluated first.
+	for _, x := range absences {
+		unknown, err := t.IsUnknown(x.user, x.Absence)
+		if err != nil {
 			return nil, err
+		}
+		if unknown {
+			*x.code = attendance.Unknown
 		}
 	}
 	return all, nil
 }
 
-// markUnknown replaces Absent by Unknown in j.Codes wherever IsUnknown reports true.
-func (t *Turnouts) markUnknown(j *UserCodes) error {
+// usersPerPrefetch bounds the memory for the index rows that Codes reads in advance. It exceeds a usual class.
+const usersPerPrefetch = 64
+
+// absentCode is a code Absent in UserCodes.Codes, with its evidence.
+type absentCode struct {
+	attendance.Absence
+	user uint64
+	code *attendance.Code
+}
+
+// appendAbsences appends each session in which a user is Absent.
+func (t *Turnouts) appendAbsences(all []absentCode, j *UserCodes) []absentCode {
 	for i, codes := range j.Codes {
 		for session, code := range codes {
-			if code != attendance.Absent {
-				continue
-			}
-
-			unknown, err := t.IsUnknown(j.User.ID, j.Facts.Absence(t.period.Since+attendance.Day(i), uint8(session+1)))
-			if err != nil {
-				return err
-			}
-			if unknown {
-				j.Codes[i][session] = attendance.Unknown
+			if code == attendance.Absent {
+				a := j.Facts.Absence(t.period.Since+attendance.Day(i), uint8(session+1))
+				all = append(all, absentCode{a, j.User.ID, &j.Codes[i][session]})
 			}
 		}
 	}
-	return nil
+	return all
 }
 
 // IsUnknown reports whether a user's absence is reported as Unknown instead of Absent. The first matching rule applies:

@@ -104,7 +104,9 @@ func (x *Index) Read(
 	if err != nil {
 		return nil, err
 	}
-	evaluated, err := tx.Turnouts(p.open, now).Codes(users)
+	turnouts := tx.Turnouts(p.open, now)
+	turnouts.OmitsEvidence = true
+	evaluated, err := turnouts.Codes(users)
 	if err != nil {
 		return nil, err
 	}
