@@ -148,7 +148,7 @@ func (s *Site) readLiveFigures(r *request, d *ui.AdminHome) error {
 
 // readSchoolToday reads today's attendance totals of all classes, and whether the school is closed today.
 func (s *Site) readSchoolToday(tx *access.Scope, d *ui.AdminHome) error {
-	classes, _, err := s.readClasses(tx)
+	classes, _, err := readClasses(tx, s.Rolls)
 	if err != nil {
 		return err
 	}

@@ -450,7 +450,7 @@ func (s *Site) readDuties(b rows, d *ui.AgendaBoard) error {
 	if !d.IsDesk && !duties.Has(attendance.CounsellorDuty) {
 		return nil
 	}
-	classes, _, err := s.readClasses(b.tx)
+	classes, _, err := readClasses(b.tx, s.Rolls)
 	if err != nil {
 		return err
 	}

@@ -43,7 +43,7 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		d.OnDuty = noDuty == nil
 		// Read the classes, the reminders about past months, and the open tasks.
 		today, readsHistory = day, !r.Route.Part && tx.ToView(attendance.Always()).Everyone()
-		classes, others, err := s.readClasses(tx)
+		classes, others, err := readClasses(tx, s.Rolls)
 		if err == nil && readsHistory {
 			d.MonthEnd, err = readMonthCard(tx)
 			err = cmp.Or(err, s.readChangedMonths(r, tx, &d.Changed))
@@ -167,8 +167,8 @@ func (s *Site) readOutlook(r *request, today attendance.Day, d *ui.Dashboard) er
 
 // readClasses returns the member lists that the caller may see, split into classes and other groups. Without pupils, as
 // in a company, all groups count as classes.
-func (s *Site) readClasses(tx *access.Scope) (classes, others []register.Roll, err error) {
-	rolls, err := s.Rolls.All(tx)
+func readClasses(tx *access.Scope, cache *register.Rolls) (classes, others []register.Roll, err error) {
+	rolls, err := cache.All(tx)
 	if err != nil {
 		return nil, nil, err
 	}

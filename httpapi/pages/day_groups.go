@@ -28,7 +28,7 @@ func (s *Site) readGroups(r *request, d *ui.Groups) error {
 		d.Start = address("/groups", "show", d.Show)
 	}
 	return r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
-		classes, _, errRolls := s.readClasses(tx)
+		classes, _, errRolls := readClasses(tx, s.Rolls)
 		b, err := s.newRows(tx, day, "")
 		if err := cmp.Or(errRolls, err); err != nil {
 			return err

@@ -111,7 +111,7 @@ func readClassDayOff(tx *access.Scope, roll register.Roll) (*ui.NamedDayOff, err
 func (s *Site) readSchoolMessage(r *request, d *ui.DayMessage) error {
 	d.Path = schoolMessagePath
 	return s.readMessage(r, d, func(tx *access.Scope) error {
-		classes, _, err := s.readClasses(tx)
+		classes, _, err := readClasses(tx, s.Rolls)
 		if err != nil {
 			return err
 		}

@@ -54,7 +54,7 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 	statuses := s.newContactStatuses(r)
 	var lists deskLists
 	err = r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
-		classes, others, errRolls := s.readClasses(tx)
+		classes, others, errRolls := readClasses(tx, s.Rolls)
 		b, errRows := s.newRows(tx, day, deskPath)
 		site, err := tx.SiteFacts(day.Only().Widen(1))
 		if err := errors.Join(errRolls, errRows, err); err != nil {
@@ -189,7 +189,7 @@ func (b rows) undoCheckIn(m register.Member) (ui.Undo, error) {
 // readInside reads the evacuation list. It includes the check-ins that wait on this node.
 func (s *Site) readInside(r *request, d *ui.Inside) error {
 	return r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
-		classes, others, errRolls := s.readClasses(tx)
+		classes, others, errRolls := readClasses(tx, s.Rolls)
 		b, err := s.newRows(tx, day, "")
 		if err := errors.Join(errRolls, err); err != nil {
 			return err

@@ -130,7 +130,7 @@ func (s *Site) readNotices(r *request, d *ui.Notices) error {
 			d.Class, r.nav = classPath(tx.OwnGroups()[0]), "class"
 		}
 
-		classes, others, err := s.readClasses(tx)
+		classes, others, err := readClasses(tx, s.Rolls)
 		if err != nil {
 			return err
 		}

@@ -40,7 +40,7 @@ func (s *Site) readWall(r *request, d *ui.Wall) error {
 	}
 	r.KeepPaired()
 	return readToday(r.Request, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
-		classes, others, err := s.readClasses(tx)
+		classes, others, err := readClasses(tx, s.Rolls)
 		if err != nil {
 			return err
 		}

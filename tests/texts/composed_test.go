@@ -28,7 +28,7 @@ func composed(s *source) (required, optional map[string]values) {
 	hinted := s.among(templates, "row phone password").and(s.among("ui", "machine_pin"))
 	return required, map[string]values{
 		"deed.*":         required["deed.*"].joined(values{"own"}),
-		"errorpage.*":    numbers(400, 599).and(problems, s.among(pages, "own_server")),
+		"errorpage.*":    numbers(400, 599).and(problems, s.among("ui", "own_server")),
 		"formless.*":     problems,
 		"hosted.*":       {}, // It may replace each key that is used.
 		"importhint.*.*": hinted.joined(s.from("attendance/invalid", "Code")),
@@ -77,7 +77,7 @@ func ofOutcomes(s *source) map[string]values {
 		"family_signed_out note_uncounted"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
 	const problems = "changed_meanwhile import_away import_gone interrupted nothing_picked own_password " +
-		"own_server lost_in_restore time_unknown twelve_hour unclear"
+		"lost_in_restore time_unknown twelve_hour unclear"
 	requests := s.from("school/facts", "Decider").after("requested_")
 	// The page of an enrolment has a confirmation of its own.
 	direct := s.from(pages, "done()", "afterLesson()").but("enrolled")
@@ -87,7 +87,7 @@ func ofOutcomes(s *source) map[string]values {
 		"undo.reverts.*": s.from("school/undo", "What"),
 
 		"did.*":     direct.and(s.among(pages, indirect), s.among(rules, reviews), requests, notes),
-		"problem.*": s.among(pages, problems).and(s.among(rules, "duplicate"), refusals(s)),
+		"problem.*": s.among(pages, problems).and(s.among("ui", "own_server"), s.among(rules, "duplicate"), refusals(s)),
 	}
 }
 
