@@ -253,10 +253,15 @@ linters:
             - {pkg: github.com/hadir-school/hadir/cmd, desc: "demo reads no flags"}
         handlers:
           list-mode: lax
-          files: ["${base-path}/httpapi/*/**"]
+          files: ["${base-path}/httpapi/*/**", "!${base-path}/httpapi/pages/**"]
           deny:
             - {pkg: github.com/hadir-school/hadir/httpapi/rest, desc: "only httpapi itself imports the handlers"}
             - {pkg: github.com/hadir-school/hadir/httpapi/pages, desc: "only httpapi itself imports the handlers"}
+        areas:
+          list-mode: lax
+          files: ["${base-path}/httpapi/pages/**"]
+          deny:
+            - {pkg: github.com/hadir-school/hadir/httpapi/rest, desc: "only httpapi itself imports the handlers"}
         pages:
           list-mode: lax
           files: ["${base-path}/httpapi/**", "!${base-path}/httpapi/pages/**", "!$test"]
@@ -302,7 +307,7 @@ linters:
         - pattern: ^attendance\.Evaluate$
           pkg: ^github\.com/hadir-school/hadir/attendance$
           msg: only school computes an attendance code
-        - pattern: \.(Caller|Request|Cluster|Node|API|Site|Authenticator)\.(Change|Propose|Step|Audit|AuditChange|Command|Submit)$
+        - pattern: \.(Caller|Request|Cluster|Node|API|Site|Pages|Authenticator)\.(Change|Propose|Step|Audit|AuditChange|Command|Submit)$
           pkg: ^github\.com/hadir-school/hadir/
           msg: only school proposes a command
 

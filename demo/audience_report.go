@@ -8,7 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/client/api"
-	"github.com/hadir-school/hadir/httpapi/pages"
+	"github.com/hadir-school/hadir/httpapi/pages/page"
 )
 
 // The audience is the people at a presentation of the demo, who check in with their own phones, each as a sample pupil.
@@ -71,7 +71,7 @@ func (h audienceReporter) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		writeProblem(w, http.StatusBadGateway, "no_node", "The check-ins cannot be counted: "+err.Error())
 		return
 	}
-	code, err := pages.LinkCode(a.link())
+	code, err := page.LinkCode(a.link())
 	if err != nil {
 		writeProblem(w, http.StatusInternalServerError, "internal", "The QR code cannot be drawn: "+err.Error())
 		return

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/httpapi/pages"
-	"github.com/hadir-school/hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/pages/page"
 )
 
 // The audience is the people at a presentation of the demo, who check in with their own phones. Each phone gets a
@@ -218,7 +218,7 @@ func (a audienceRoutes) rewrite(p *httputil.ProxyRequest, token string) {
 	p.Out.URL = &url.URL{Scheme: "http", Host: host, Path: p.In.URL.Path, RawQuery: query}
 
 	maps.DeleteFunc(p.Out.Header, func(name string, _ []string) bool { return !slices.Contains(phoneHeaders, name) })
-	p.Out.Header.Set(pages.AudienceHeader, "true")
+	p.Out.Header.Set(page.AudienceHeader, "true")
 	p.Out.AddCookie(&http.Cookie{Name: signInCookie, Value: token})
 	if lang, err := p.In.Cookie(langCookie); err == nil {
 		p.Out.AddCookie(lang)
@@ -252,13 +252,13 @@ func (a audienceRoutes) askToWait(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	w.Header().Set("Refresh", retrySeconds)
-	a.site.show(w, r, http.StatusBadGateway, ui.DemoOutage{})
+	a.site.show(w, r, http.StatusBadGateway, pages.DemoOutage{})
 }
 
 // notify responds with a page that explains why the phone cannot continue. reason selects the text.
 func (a audienceRoutes) notify(w http.ResponseWriter, r *http.Request, status int, reason string) {
 	_, hasJoined := a.joined(phoneOf(r))
-	a.site.show(w, r, status, ui.AudienceNotice{Reason: reason, MaxPhones: maxPhones, HasJoined: hasJoined})
+	a.site.show(w, r, status, pages.AudienceNotice{Reason: reason, MaxPhones: maxPhones, HasJoined: hasJoined})
 }
 
 func wantsPage(r *http.Request) bool { return strings.Contains(r.Header.Get("Accept"), "text/html") }

@@ -9,22 +9,26 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"golang.org/x/time/rate"
-
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/httpapi/pages"
+	"github.com/hadir-school/hadir/httpapi/pages/page"
 	"github.com/hadir-school/hadir/httpapi/rest"
 	"github.com/hadir-school/hadir/httpapi/selfcheck"
 	"github.com/hadir-school/hadir/httpapi/zkteco"
 	"github.com/hadir-school/hadir/node/sample"
 	"github.com/hadir-school/hadir/school/site/admin"
+	"golang.org/x/time/rate"
 )
 
 // allPaths returns a path for each route of a demo's nodes, and for each of the demo's own routes.
-func allPaths() []string {
+func allPaths(t *testing.T) []string {
+	t.Helper()
 	operator := &admin.Operator{Demo: struct{ admin.Demo }{}}
 	json := rest.New(rest.Config{Operator: operator, Accounts: []admin.Account{{}}})
-	site := &pages.Site{Config: pages.Config{Operator: operator}}
+	site, err := pages.New(pages.Config{Operator: operator})
+	if err != nil {
+		t.Fatal(err)
+	}
 	paths := []string{
 		"/demo/morning", "/demo/morning/start", "/api/v1/demo/morning/stop", pupilsPath,
 		nodesPath + "n1/kill", cutsPath,
@@ -75,7 +79,7 @@ func (r *room) joinWithoutLimit() string {
 
 func TestAudienceReachesOnlyTheDeclaredRoutes(t *testing.T) {
 	r := newRoom(t)
-	paths := allPaths()
+	paths := allPaths(t)
 	if len(paths) < 200 || !slices.Contains(paths, "/api/v1/session") || !slices.Contains(paths, "/sign-in") {
 		t.Fatalf("the route table is incomplete: %q", paths)
 	}
@@ -131,7 +135,7 @@ func TestRequestOfAPhoneCarriesOnlyItsPupilsSignIn(t *testing.T) {
 	if len(got) != 1 || got[0].RequestURI != "/n/n2/api/v1/stream?topics=attendance" || got[0].Host != "example.com" {
 		t.Fatalf("the load balancer received %+v", got)
 	}
-	names := []string{"Accept-Language", "Cookie", "Idempotency-Key", pages.AudienceHeader}
+	names := []string{"Accept-Language", "Cookie", "Idempotency-Key", page.AudienceHeader}
 	if diff := cmp.Diff(names, slices.Sorted(maps.Keys(got[0].Header))); diff != "" {
 		t.Errorf("headers (-want +got):\n%s", diff)
 	}

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
-	"github.com/hadir-school/hadir/httpapi/pages"
+	"github.com/hadir-school/hadir/httpapi/pages/page"
 	"github.com/hadir-school/hadir/node/sample"
 )
 
@@ -60,7 +60,7 @@ func newRoom(t *testing.T) *room {
 func (r *room) serveBalancer(w http.ResponseWriter, req *http.Request) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if req.Header.Get(pages.AudienceHeader) != "" {
+	if req.Header.Get(page.AudienceHeader) != "" {
 		r.forwarded = append(r.forwarded, req)
 		http.SetCookie(w, &http.Cookie{Name: signInCookie, Value: "extended"})
 		http.SetCookie(w, &http.Cookie{Name: langCookie, Value: "en"})

@@ -6,8 +6,8 @@ import (
 	"sync"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/node/sample"
-	"github.com/hadir-school/hadir/ui"
 )
 
 const (
@@ -29,9 +29,9 @@ var (
 // rate limit.
 type gateway struct {
 	mu       sync.Mutex
-	mode     string           // one of gatewayModes
-	taken    int              // number of accepted messages, including those that are no longer kept
-	messages []ui.DemoMessage // the newest first
+	mode     string              // one of gatewayModes
+	taken    int                 // number of accepted messages, including those that are no longer kept
+	messages []pages.DemoMessage // the newest first
 }
 
 // newGateway returns the handler of gatewayPath and the paths below it.
@@ -44,7 +44,7 @@ func newGateway(site *site) http.Handler {
 		site.show(w, r, http.StatusOK, g.page())
 	})
 	routes.HandleFunc("GET "+gatewayPath+"/messages", func(w http.ResponseWriter, r *http.Request) {
-		site.show(w, r, http.StatusOK, ui.DemoMessages(g.page()))
+		site.show(w, r, http.StatusOK, pages.DemoMessages(g.page()))
 	})
 	return http.NewCrossOriginProtection().Handler(http.MaxBytesHandler(routes, maxRequest))
 }
@@ -63,7 +63,7 @@ func (g *gateway) take(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(status)
 	default:
 		g.taken++
-		m := ui.DemoMessage{Number: g.taken, Phone: phone.Display(), Text: text}
+		m := pages.DemoMessage{Number: g.taken, Phone: phone.Display(), Text: text}
 		g.messages = slices.Insert(g.messages[:min(len(g.messages), maxMessages-1)], 0, m)
 		writeJSON(w, map[string]bool{"status": true})
 	}
@@ -81,8 +81,8 @@ func (g *gateway) setMode(w http.ResponseWriter, r *http.Request) {
 	http.Redirect(w, r, gatewayPath, http.StatusSeeOther)
 }
 
-func (g *gateway) page() ui.DemoGateway {
+func (g *gateway) page() pages.DemoGateway {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	return ui.DemoGateway{Mode: g.mode, Modes: gatewayModes, Messages: slices.Clone(g.messages)}
+	return pages.DemoGateway{Mode: g.mode, Modes: gatewayModes, Messages: slices.Clone(g.messages)}
 }

@@ -10,7 +10,7 @@ import (
 
 	"github.com/hadir-school/hadir/demo/balancer"
 	"github.com/hadir-school/hadir/demo/proc"
-	"github.com/hadir-school/hadir/ui"
+	"github.com/hadir-school/hadir/httpapi/pages"
 )
 
 const (
@@ -67,7 +67,7 @@ func (p *outagePage) unanswered(w http.ResponseWriter, r *http.Request) {
 // show sends the page. refresh is the value of the Refresh header. form is the address of the page whose form got no
 // response, or "".
 func (p *outagePage) show(w http.ResponseWriter, r *http.Request, refresh, form string) {
-	page := ui.DemoOutage{Form: form, Address: localAddress(r.URL.RequestURI())}
+	page := pages.DemoOutage{Form: form, Address: localAddress(r.URL.RequestURI())}
 	if p.admins.remembers(r) {
 		page.Dead, page.Frozen = p.nodes(proc.Dead), p.nodes(proc.Frozen)
 		if p.control.canAct() != nil {

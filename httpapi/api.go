@@ -20,6 +20,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/live"
 	"github.com/hadir-school/hadir/httpapi/metrics"
 	"github.com/hadir-school/hadir/httpapi/pages"
+	"github.com/hadir-school/hadir/httpapi/pages/family"
 	"github.com/hadir-school/hadir/httpapi/rest"
 	"github.com/hadir-school/hadir/httpapi/selfcheck"
 	"github.com/hadir-school/hadir/httpapi/stream"
@@ -270,7 +271,7 @@ func New(c Config) (*API, error) {
 		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language, Machines: uploads,
 		ItemKeys: c.ItemKeys, Notices: a.notices, Rolls: rolls, Past: pastCodes, Photos: photoUploads, Spool: c.Spool,
 		LinkAddress: func(r *auth.Request, way home.Settings, link attendance.Link) string {
-			return pages.LinkAddress(r, c.Address.Served(), way, link)
+			return family.LinkAddress(r, c.Address.Served(), way, link)
 		},
 	})
 	a.pages, err = pages.New(pages.Config{

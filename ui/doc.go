@@ -1,22 +1,16 @@
-// Package ui renders the web pages, and embeds their style sheets, JavaScript and icon.
+// Package ui renders the web pages. It contains their layout, the components that they share, and their style sheets,
+// JavaScript and icon. It does not read stored data, handle requests or check permissions.
 //
-// This package defines the view models: the structs that the templates render. Package httpapi/pages fills them, and
-// so decides what a page shows. Package ui does not read stored data, handle requests or check permissions.
+// A view is a struct that a template renders. The views and templates of single pages belong to the packages below
+// httpapi/pages, whose templates are passed to [New]. The views of the components are in this package, and their
+// templates are in the folder templates.
 //
-// # Files
-//
-// The structs of a page are in one file, such as admin_duties.go. The page's template and its handler have the same
-// file name, whose prefix is one of the areas that package httpapi/pages lists. Files with the prefix page contain what
-// all pages share, such as the layout, forms, languages and assets. Files without a prefix contain the renderer
-// (ui.go), the menus and the general pages.
-//
-// # Words in the view models
+// # Words in the views
 //
 //   - An attendance code is a person's result for a session, such as present, late or sick; see [Code]. Most schools
 //     have one session a day.
 //   - In a roll call, a teacher marks who is present. A school "with a gate" also records arrivals with cards, kiosks
 //     or attendance machines.
-//   - A note is an entry about leave or sickness; see [Note].
 //   - A comment such as "selects the text told.STATUS" means that the field's value completes that key in package
 //     texts.
 //
@@ -28,7 +22,7 @@
 //   - A binary built with only the Go toolchain contains the sources of the JavaScript, which [BuildScripts] builds
 //     into a cache. Until then, it serves the style sheets from their sources, and no JavaScript. A template calls
 //     "scripted" before it offers a feature that requires JavaScript.
-//   - The indentation of a template never reaches a page. page_layout.go says which line breaks become spaces.
+//   - The indentation of a template never reaches a page. layout.go says which line breaks become spaces.
 //   - Templates contain no inline scripts or styles, so the content security policy can forbid both.
 //
 // # Trade-offs

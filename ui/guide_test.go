@@ -10,7 +10,7 @@ import (
 )
 
 func TestEveryPageLinksToASectionOfTheGuide(t *testing.T) {
-	p, err := New()
+	p, err := New(pageFolders(t)...)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -34,8 +34,9 @@ type Pages struct {
 	isHosted bool
 }
 
-// New parses the templates and loads the assets. It fails only if the build is broken.
-func New() (*Pages, error) { return newPages(availableBundles(), false) }
+// New loads the assets, and parses the shared templates and the files *.html of each folder. All templates share one
+// namespace. New fails only if the build is broken.
+func New(folders ...fs.FS) (*Pages, error) { return newPages(availableBundles(), false, folders) }
 
 // hostedPrefix begins the keys of the texts that replace others at a hosted school: one whose servers a hosting
 // provider runs.
@@ -43,10 +44,14 @@ const hostedPrefix = "hosted."
 
 // NewHosted returns the templates of a hosted school. Its templates show the text hosted.KEY in the place of KEY, if
 // there is one.
-func NewHosted() (*Pages, error) { return newPages(availableBundles(), true) }
+func NewHosted(folders ...fs.FS) (*Pages, error) { return newPages(availableBundles(), true, folders) }
 
 // newPages returns the pages with built, the output of build.mjs. With nil, the pages have no JavaScript.
-func newPages(built fs.FS, isHosted bool) (*Pages, error) {
+func newPages(built fs.FS, isHosted bool, folders []fs.FS) (*Pages, error) {
+	sources, err := readTemplates(folders)
+	if err != nil {
+		return nil, fmt.Errorf("ui: templates: %w", err)
+	}
 	p := &Pages{
 		templates: make(map[Lang]func() (*template.Template, error)),
 		assets:    make(map[string]Asset), urls: make(map[string]string), isHosted: isHosted,
@@ -54,11 +59,7 @@ func newPages(built fs.FS, isHosted bool) (*Pages, error) {
 	if err := p.loadAssets(built); err != nil {
 		return nil, fmt.Errorf("ui: assets: %w", err)
 	}
-	version, err := p.hashAssets()
-	if err != nil {
-		return nil, fmt.Errorf("ui: assets: %w", err)
-	}
-	p.version = version
+	p.version = p.hashAssets(sources)
 
 	for _, l := range texts.All {
 		lang := Lang(l.Tag)
@@ -67,7 +68,7 @@ func newPages(built fs.FS, isHosted bool) (*Pages, error) {
 			m.templates.Funcs(p.funcs(lang)).Funcs(viewFuncs).Funcs(partFuncs)
 			reports := &memo{templates: m.templates} // A large report does not displace the rows of open pages.
 			m.templates.Funcs(template.FuncMap{"memo": m.render, "each": reports.renderEach})
-			return parseTemplates(m.templates)
+			return parseTemplates(m.templates, sources)
 		})
 	}
 	if _, err := p.templates[Indonesian](); err != nil {
@@ -159,8 +160,8 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"date":     lang.LongDate,
 		"day":      lang.Date,
 		"month":    lang.Month,
-		"shortday": lang.language().ShortDay,
-		"weekday":  lang.language().Weekday,
+		"shortday": lang.Language().ShortDay,
+		"weekday":  lang.Language().Weekday,
 		"moment":   func(t time.Time) string { return lang.Date(t) + " " + clock(t) },
 		"iso":      func(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z") },
 		"millis":   time.Time.UnixMilli,
@@ -170,7 +171,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			digits := strconv.FormatFloat(float64(d.Microseconds())/1000, 'f', 1, 64)
 			return strings.Replace(digits, ".", lang.Text("separator.decimal"), 1)
 		},
-		"metres":   func(m Metres) string { return m.text(lang.Text("separator.decimal"), thousandsSeparator) },
+		"metres":   func(m Metres) string { return m.Text(lang.Text("separator.decimal"), thousandsSeparator) },
 		"seconds":  seconds,
 		"nodehue":  nodeHue,
 		"daycount": countDays,
@@ -183,7 +184,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			return "", fmt.Errorf("no icon %q", key)
 		},
 		"time":       lang.Time,
-		"dayofyear":  lang.language().Day,
+		"dayofyear":  lang.Language().Day,
 		"clockfield": func() template.HTMLAttr { return clockField },
 		// These functions return fixed lists for templates to range over, and build the data of small parts.
 		"looks":      func() []string { return looks },
@@ -192,12 +193,14 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"stageicons": func() []string { return stageIcons },
 		"acts":       func() []string { return []string{"kill", "freeze", "thaw", "start"} },
 		"leaves":     func() []Code { return []Code{Sick, Excused} },
-		"choose":     func(texts, chosen string, values ...string) options { return options{texts, chosen, values} },
-		"tally":      func(name string, count int) Tally { return Tally{name, count} },
-		"share":      newShareButton,
-		"pair":       func(key string, at time.Time) dated { return dated{key, at} },
-		"joined":     joinReminders,
-		"warning":    func(w Warning) string { return w.textOf(lang, shown(w.textKey())) },
+		"choose": func(texts, chosen string, values ...string) SelectOptions {
+			return SelectOptions{texts, chosen, values}
+		},
+		"tally":   func(name string, count int) Tally { return Tally{name, count} },
+		"share":   newShareButton,
+		"pair":    func(key string, at time.Time) dated { return dated{key, at} },
+		"joined":  joinReminders,
+		"warning": func(w Warning) string { return w.textOf(lang, shown(w.textKey())) },
 	}
 }
 
@@ -212,7 +215,7 @@ func scriptTexts(lang Lang) func(prefixes ...string) (string, error) {
 		}
 
 		out := make(map[string]string)
-		for key, text := range lang.language().Texts() {
+		for key, text := range lang.Language().Texts() {
 			if slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(key, p) }) {
 				out[key] = text
 			}
@@ -243,8 +246,8 @@ func zoneName(t time.Time) string {
 	return fmt.Sprintf("UTC%+03d:%02d", offset/3600, max(offset, -offset)/60%60)
 }
 
-// options is the data of a select element. The key of a value's text is Texts, a dot and the value.
-type options struct {
+// SelectOptions is the data of a select element. The key of a value's text is Texts, a dot and the value.
+type SelectOptions struct {
 	Texts, Chosen string
 	Values        []string
 }

@@ -17,6 +17,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/journal"
+	"github.com/hadir-school/hadir/httpapi/pages/page"
+	"github.com/hadir-school/hadir/httpapi/pages/paths"
+	"github.com/hadir-school/hadir/httpapi/pages/schoolday"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/acts"
@@ -31,11 +34,11 @@ import (
 // stored events. The journal lists the requests that one node has refused.
 
 func (s *Site) auditRoutes() []auth.Route {
-	audit := newPage(s, "admin", s.readAudit,
+	audit := page.New(s.Site, "admin", s.readAudit,
 		"who", "kind", "days", "event_type", "node_id", "from_home", "before", "at")
 	return []auth.Route{
-		get(auditPath, access.Admins, audit.show),
-		get(journalPath, access.Admins, newPage(s, "admin", s.readJournal, "node_id", "cursor").show),
+		page.Get(paths.Audit, access.Admins, audit.Show),
+		page.Get(paths.Journal, access.Admins, page.New(s.Site, "admin", s.readJournal, "node_id", "cursor").Show),
 	}
 }
 
@@ -44,7 +47,7 @@ var auditPeriods = []uint64{1, 7, 30}
 
 // readAuditQuery reads the filters. Without the parameter "kind", the page lists only changes. But if such a URL
 // selects an event, a person, an event type or a node, as older links do, the page also lists check-ins.
-func readAuditQuery(q *input.Query, d *ui.Audit) acts.Query {
+func readAuditQuery(q *input.Query, d *Audit) acts.Query {
 	events := register.ReadEvents(q)
 	query := acts.Query{
 		Before: events.Before, At: q.ID("at"), Kind: acts.Kind(q.Text("kind")), Limit: events.Limit,
@@ -76,41 +79,41 @@ func readAuditQuery(q *input.Query, d *ui.Audit) acts.Query {
 }
 
 // readAudit lists the acts, newest first.
-func (s *Site) readAudit(r *request, d *ui.Audit) error {
-	query := readAuditQuery(r.query, d)
-	if err := r.query.Done(); err != nil {
-		return r.refuseQuery(err)
+func (s *Site) readAudit(r *page.Request, d *Audit) error {
+	query := readAuditQuery(r.Params, d)
+	if err := r.Params.Done(); err != nil {
+		return r.RefuseQuery(err)
 	}
-	d.Nodes = s.nodeChoices(query.Node)
+	d.Nodes = s.checkins.NodeChoices(query.Node)
 	filter := []string{
-		"who", d.Who, "kind", d.Kind, "days", r.query.Text("days"), "event_type", d.Type, "node_id", query.Node,
+		"who", d.Who, "kind", d.Kind, "days", r.Params.Text("days"), "event_type", d.Type, "node_id", query.Node,
 	}
 	if query.Before != 0 || query.At != 0 {
-		d.Newest = address(auditPath, filter...)
+		d.Newest = page.URL(paths.Audit, filter...)
 	}
 
-	return r.readState(func(tx *access.Scope) error {
-		m, zone := tx.Meta(), siteZone(tx.Params().Zone)
+	return r.ReadState(func(tx *access.Scope) error {
+		m, zone := tx.Meta(), page.Zone(tx.Params().Zone)
 		// The page shows the newest event's number and the running hash over all events.
 		d.Seq, d.Chain = m.Seq, hex.EncodeToString(m.Chain[:])
 		if d.Period != 0 {
 			query.Since = tx.Params().Zone.At(tx.Today()-attendance.Day(d.Period)+1, 0) // The period includes today.
 		}
-		page, err := acts.Read(tx, query, langOf(r.Request))
+		list, err := acts.Read(tx, query, page.LangOf(r.Request))
 		if err != nil {
 			return err
 		}
 
-		for _, row := range page.Rows {
+		for _, row := range list.Rows {
 			act, err := uiAct(row, zone)
 			if err != nil {
 				return err
 			}
-			d.Days.Add(act, act.At, zone.local(tx.Now()))
+			d.Days.Add(act, act.At, zone.Local(tx.Now()))
 		}
-		if page.Next != 0 {
-			d.Older = address(auditPath, append(filter, "before", web.Cursor(page.Next))...)
-			d.StoppedAt = zone.local(page.StoppedAt)
+		if list.Next != 0 {
+			d.Older = page.URL(paths.Audit, append(filter, "before", web.Cursor(list.Next))...)
+			d.StoppedAt = zone.Local(list.StoppedAt)
 		}
 		return nil
 	})
@@ -127,10 +130,10 @@ var actorIcons = map[attendance.PrincipalKind]string{
 }
 
 // uiAct returns the row of one entry in the audit page, including its event as JSON.
-func uiAct(row acts.Row, zone siteZone) (ui.Act, error) {
+func uiAct(row acts.Row, zone page.Zone) (Act, error) {
 	e := row.Event
-	act := ui.Act{
-		Deed: uiDeed(row.Line, e.Seq), At: zone.local(row.At), Node: e.Node, Via: e.Via.Name,
+	act := Act{
+		Deed: uiDeed(row.Line, e.Seq), At: zone.Local(row.At), Node: e.Node, Via: e.Via.Name,
 		Actor: ui.AvatarOf(row.Name), Warning: row.Warning, FromHome: row.FromHome, IsOpen: row.IsOpen,
 		MoreParts: row.MoreParts, NextPart: row.NextPart, User: row.User, Group: row.Group,
 		Undo: ui.Undo{Seq: row.Undo, Label: "note.undo"}, IsUndone: row.IsUndone,
@@ -142,7 +145,7 @@ func uiAct(row acts.Row, zone siteZone) (ui.Act, error) {
 		}
 	}
 	if row.User != 0 && row.Day != 0 {
-		act.Day = dayOf(row.User, row.Day)
+		act.Day = schoolday.DayOf(row.User, row.Day)
 	}
 	// Before and After are the attendance codes of a person's day, if the act has changed that code.
 	if row.Before != 0 {
@@ -164,31 +167,31 @@ func uiAct(row acts.Row, zone siteZone) (ui.Act, error) {
 }
 
 // uiDeed returns the sentence that describes the event seq, with its details.
-func uiDeed(l acts.Line, seq uint64) ui.Deed {
-	d := ui.Deed{Seq: seq, Details: l.Details}
+func uiDeed(l acts.Line, seq uint64) Deed {
+	d := Deed{Seq: seq, Details: l.Details}
 	for _, piece := range l.Sentence {
-		d.Sentence = append(d.Sentence, ui.Piece(piece))
+		d.Sentence = append(d.Sentence, Piece(piece))
 	}
 	return d
 }
 
 // readJournal lists the requests that one node has refused, by default this node. Each node has its own journal, with
 // its own cursors, so every link names the node.
-func (s *Site) readJournal(r *request, d *ui.Journal) error {
-	below := r.query.ID("cursor")
-	d.Node = cmp.Or(r.query.Text("node_id"), s.Node.Name())
-	if d.Node != s.Node.Name() && !slices.Contains(s.nodeNames(), d.Node) {
+func (s *Site) readJournal(r *page.Request, d *Journal) error {
+	below := r.Params.ID("cursor")
+	d.Node = cmp.Or(r.Params.Text("node_id"), s.Node.Name())
+	if d.Node != s.Node.Name() && !slices.Contains(s.NodeNames(), d.Node) {
 		return problem.NotFound("The cluster has no such node.")
 	}
-	for _, name := range s.nodeNames() {
+	for _, name := range s.NodeNames() {
 		if name != d.Node {
-			d.Others = append(d.Others, ui.Link{Name: name, Href: address(journalPath, "node_id", name)})
+			d.Others = append(d.Others, ui.Link{Name: name, Href: page.URL(paths.Journal, "node_id", name)})
 		}
 	}
 
 	ctx, cancel := context.WithTimeout(r.Context(), s.Budget)
 	defer cancel()
-	rows, last, err := s.Journal.Page(ctx, d.Node, below, input.DefaultLimit)
+	rows, last, err := s.journal.Page(ctx, d.Node, below, input.DefaultLimit)
 	if errors.Is(err, journal.ErrSilent) {
 		d.IsSilent = true
 		return nil
@@ -197,17 +200,17 @@ func (s *Site) readJournal(r *request, d *ui.Journal) error {
 		return err
 	}
 	if last != 0 {
-		d.Older = address(journalPath, "node_id", d.Node, "cursor", web.Cursor(last))
+		d.Older = page.URL(paths.Journal, "node_id", d.Node, "cursor", web.Cursor(last))
 	}
 	if below != 0 {
-		d.Newest = address(journalPath, "node_id", d.Node)
+		d.Newest = page.URL(paths.Journal, "node_id", d.Node)
 	}
 
-	return r.readState(func(tx *access.Scope) error {
-		names, zone := listNamesOf(tx), siteZone(tx.Params().Zone)
+	return r.ReadState(func(tx *access.Scope) error {
+		names, zone := schoolday.ListNamesOf(tx), page.Zone(tx.Params().Zone)
 		for _, entry := range rows {
-			row := ui.JournalRow{
-				First: zone.local(entry.First), Last: zone.local(entry.Last), Count: entry.Count, Why: entry.Why, Status: entry.Status,
+			row := JournalRow{
+				First: zone.Local(entry.First), Last: zone.Local(entry.Last), Count: entry.Count, Why: entry.Why, Status: entry.Status,
 				From: entry.From, Who: entry.Who, Tried: entry.Tried, Action: entry.Action, Key: entry.Key, Request: entry.Request,
 			}
 			if text, is := strings.CutPrefix(entry.Who, "user:"); is {
@@ -219,7 +222,7 @@ func (s *Site) readJournal(r *request, d *ui.Journal) error {
 					return err
 				}
 			}
-			d.Days.Add(row, row.Last, zone.local(tx.Now()))
+			d.Days.Add(row, row.Last, zone.Local(tx.Now()))
 		}
 		return nil
 	})

@@ -1,9 +1,12 @@
 package pages
 
-import "github.com/hadir-school/hadir/ui"
+import (
+	"github.com/hadir-school/hadir/httpapi/pages/page"
+	"github.com/hadir-school/hadir/ui"
+)
 
 // readComponents fills the page that shows every UI component in every state, with sample data.
-func readComponents(_ *request, d *ui.Components) error {
+func readComponents(_ *page.Request, d *ui.Components) error {
 	*d = ui.NewComponents()
 	return nil
 }

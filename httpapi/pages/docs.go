@@ -11,50 +11,50 @@ import (
 
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/openapi"
+	"github.com/hadir-school/hadir/httpapi/pages/page"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/ui"
 )
 
 // This file turns the OpenAPI description into the API reference at /api/docs. An area is an OpenAPI tag with its
 // operations, and a shape is a named object schema.
 
 func (s *Site) docsRoutes() []auth.Route {
-	components := newPage(s, "", readComponents)
+	components := page.New(s.Site, "", readComponents)
 	return []auth.Route{
-		get("/api/docs", access.Browsers, newPage(s, "docs", readDocs, "area").show),
-		get("/api/docs/components", access.Browsers, components.show),
-		part("/api/docs/components/sheet", access.Browsers, components.part("samplesheet")),
+		page.Get("/api/docs", access.Browsers, page.New(s.Site, "docs", readDocs, "area").Show),
+		page.Get("/api/docs/components", access.Browsers, components.Show),
+		page.Part("/api/docs/components/sheet", access.Browsers, components.Part("samplesheet")),
 	}
 }
 
 // readDocs reads the index of the API, or the one area that the query selects.
-func readDocs(r *request, d *ui.Docs) (err error) {
+func readDocs(r *page.Request, d *Docs) (err error) {
 	if *d, err = apiDocs(); err != nil {
 		return err
 	}
 
-	d.Shown = r.query.Text("area")
-	isShown := func(area ui.DocArea) bool { return area.ID == d.Shown }
-	if d.Shown != ui.ShapesArea && !slices.ContainsFunc(d.Areas, isShown) {
+	d.Shown = r.Params.Text("area")
+	isShown := func(area DocArea) bool { return area.ID == d.Shown }
+	if d.Shown != ShapesArea && !slices.ContainsFunc(d.Areas, isShown) {
 		d.Shown = ""
 	}
 	return nil
 }
 
 // apiDocs is the description of the API as its page shows it.
-var apiDocs = sync.OnceValues(func() (ui.Docs, error) {
+var apiDocs = sync.OnceValues(func() (Docs, error) {
 	d, err := openapi.Load()
 	if err != nil {
-		return ui.Docs{}, err
+		return Docs{}, err
 	}
-	page := ui.Docs{
+	page := Docs{
 		Version: d.Info.Version, Document: web.Prefix + "/openapi.json",
 		Intro: paragraphs(d.Info.Description),
 	}
 	for _, tag := range d.Tags {
-		area := ui.DocArea{ID: anchor("area", tag.Name), Name: tag.Name, Description: tag.Description}
+		area := DocArea{ID: anchor("area", tag.Name), Name: tag.Name, Description: tag.Description}
 		for _, path := range d.Paths {
 			for _, method := range path.Value {
 				if method.Value.Tags[0] != tag.Name {
@@ -71,7 +71,7 @@ var apiDocs = sync.OnceValues(func() (ui.Docs, error) {
 	}
 	for _, s := range d.Components.Schemas {
 		if len(s.Value.Properties) > 0 {
-			page.Shapes = append(page.Shapes, ui.DocShape{ID: anchor("shape", s.Name), Name: s.Name, Fields: docFields(d, s.Value)})
+			page.Shapes = append(page.Shapes, DocShape{ID: anchor("shape", s.Name), Name: s.Name, Fields: docFields(d, s.Value)})
 		}
 	}
 	return page, nil
@@ -89,13 +89,13 @@ func anchor(kind, name string) string {
 }
 
 // docOperation converts an operation: who may call it, its parameters, its request body and its responses.
-func docOperation(d *openapi.Document, method, path string, op openapi.Operation) (ui.DocOperation, error) {
-	out := ui.DocOperation{
+func docOperation(d *openapi.Document, method, path string, op openapi.Operation) (DocOperation, error) {
+	out := DocOperation{
 		ID: op.ID, Method: method, Path: path, Summary: op.Summary, Detail: paragraphs(op.Description), Public: len(op.Access) == 0,
 		Problems: docProblems(op.Problems),
 	}
 	for _, role := range op.Access {
-		a := ui.DocAccess{Kind: role.Name, Reach: role.Value}
+		a := DocAccess{Kind: role.Name, Reach: role.Value}
 		// Reach describes a limit on the role's access. Unlimited access needs no remark.
 		if a.Reach == "allowed" {
 			a.Reach = ""
@@ -104,7 +104,7 @@ func docOperation(d *openapi.Document, method, path string, op openapi.Operation
 	}
 	for _, p := range op.Parameters {
 		p = d.Parameter(p)
-		out.Params = append(out.Params, ui.DocField{
+		out.Params = append(out.Params, DocField{
 			Name: p.Name, Where: p.In, Type: docType(d, p.Schema), Optional: !p.Required, Description: p.Description,
 		})
 	}
@@ -119,7 +119,7 @@ func docOperation(d *openapi.Document, method, path string, op openapi.Operation
 		if r.Name == "default" {
 			continue
 		}
-		response := ui.DocResponse{Status: r.Name, Description: r.Value.Description}
+		response := DocResponse{Status: r.Name, Description: r.Value.Description}
 		for _, h := range r.Value.Headers {
 			response.Headers = append(response.Headers, h.Name)
 		}
@@ -136,20 +136,20 @@ func docOperation(d *openapi.Document, method, path string, op openapi.Operation
 }
 
 // docProblems groups problem codes by status.
-func docProblems(codes []string) (out []ui.DocProblem) {
+func docProblems(codes []string) (out []DocProblem) {
 	byStatus := make(map[int][]string)
 	for _, c := range codes {
 		status := problem.Code(c).Status()
 		byStatus[status] = append(byStatus[status], c)
 	}
 	for _, status := range slices.Sorted(maps.Keys(byStatus)) {
-		out = append(out, ui.DocProblem{Status: fmt.Sprint(status), Codes: byStatus[status]})
+		out = append(out, DocProblem{Status: fmt.Sprint(status), Codes: byStatus[status]})
 	}
 	return out
 }
 
-func docBody(d *openapi.Document, content openapi.Entry[openapi.Media]) (ui.DocBody, error) {
-	body := ui.DocBody{Media: content.Name, Type: docType(d, content.Value.Schema)}
+func docBody(d *openapi.Document, content openapi.Entry[openapi.Media]) (DocBody, error) {
+	body := DocBody{Media: content.Name, Type: docType(d, content.Value.Schema)}
 	if content.Value.Schema.Ref == "" {
 		body.Fields = docFields(d, content.Value.Schema)
 	}
@@ -166,13 +166,13 @@ func docBody(d *openapi.Document, content openapi.Entry[openapi.Media]) (ui.DocB
 	return body, err
 }
 
-func docFields(d *openapi.Document, s *openapi.Schema) (fields []ui.DocField) {
+func docFields(d *openapi.Document, s *openapi.Schema) (fields []DocField) {
 	for _, p := range s.Properties {
 		description := p.Value.Description
 		if description == "" {
 			description = d.Resolve(p.Value).Description
 		}
-		fields = append(fields, ui.DocField{
+		fields = append(fields, DocField{
 			Name: p.Name, Type: docType(d, p.Value), Description: description,
 			Optional: !slices.Contains(s.Required, p.Name),
 		})
@@ -181,16 +181,16 @@ func docFields(d *openapi.Document, s *openapi.Schema) (fields []ui.DocField) {
 }
 
 // docType describes a schema in a few words, with a link if it is a named object.
-func docType(d *openapi.Document, s *openapi.Schema) ui.DocType {
+func docType(d *openapi.Document, s *openapi.Schema) DocType {
 	target := d.Resolve(s)
 	switch {
 	case s.Ref != "" && len(target.Properties) > 0:
-		return ui.DocType{ShapeID: anchor("shape", s.Name()), Name: s.Name()}
+		return DocType{ShapeID: anchor("shape", s.Name()), Name: s.Name()}
 	// The type is nullable. A link follows the text, so a named object reads "null or Name".
 	case len(target.OneOf) == 2 && slices.Equal(target.OneOf[1].Type, openapi.Types{"null"}):
 		t := docType(d, target.OneOf[0])
 		if t.ShapeID == "" {
-			return ui.DocType{Text: t.Text + " or null"}
+			return DocType{Text: t.Text + " or null"}
 		}
 		t.Text = strings.TrimSpace(t.Text + " null or")
 		return t
@@ -199,19 +199,19 @@ func docType(d *openapi.Document, s *openapi.Schema) ui.DocType {
 		for _, one := range target.AnyOf {
 			names = append(names, docType(d, one).Name)
 		}
-		return ui.DocType{Text: strings.Join(names, " | ")}
+		return DocType{Text: strings.Join(names, " | ")}
 	case len(target.Enum) > 0:
 		var words []string
 		for _, w := range target.Enum {
 			words = append(words, fmt.Sprint(w))
 		}
-		return ui.DocType{Text: strings.Join(words, " | ")}
+		return DocType{Text: strings.Join(words, " | ")}
 	case target.Items != nil:
 		t := docType(d, target.Items)
 		t.Text = strings.TrimSpace("array of " + t.Text)
 		return t
 	case len(target.Type) == 0:
-		return ui.DocType{Text: "anything"}
+		return DocType{Text: "anything"}
 	}
 	text := target.Type[0]
 	if target.Format != "" {
@@ -226,5 +226,5 @@ func docType(d *openapi.Document, s *openapi.Schema) ui.DocType {
 	if slices.Contains(target.Type[1:], "null") {
 		text += " or null"
 	}
-	return ui.DocType{Text: text}
+	return DocType{Text: text}
 }

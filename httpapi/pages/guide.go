@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/pages/page"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
@@ -16,16 +17,16 @@ import (
 // This file serves the user guide, which is built into the binary, in the reader's language.
 
 func (s *Site) guideRoutes() []auth.Route {
-	p := newPage(s, "", readGuide)
+	p := page.New(s.Site, "", readGuide)
 	picture := func(r *auth.Request) error { return sendPicture(r, r.Var("lang"), r.Var("name")) }
 	return []auth.Route{
-		get(guide.Path, access.Browsers, p.show).FromHome(),
-		get(guide.Path+"/{page}", access.Browsers, p.show).FromHome(),
-		file(guide.Path+"/images/{lang}/{name}", picture).FromHome(),
+		page.Get(guide.Path, access.Browsers, p.Show).FromHome(),
+		page.Get(guide.Path+"/{page}", access.Browsers, p.Show).FromHome(),
+		page.File(guide.Path+"/images/{lang}/{name}", picture).FromHome(),
 	}
 }
 
-func readGuide(r *request, d *ui.Guide) (err error) {
+func readGuide(r *page.Request, d *ui.Guide) (err error) {
 	*d, err = openGuide(r.Request, r.Var("page"))
 	return err
 }
@@ -49,7 +50,7 @@ func (p Plain) SendGuide(req *web.Request) error {
 }
 
 func openGuide(r *auth.Request, name string) (ui.Guide, error) {
-	page, err := guide.Open(langOf(r).Guide(), name)
+	page, err := guide.Open(page.LangOf(r).Guide(), name)
 	if errors.Is(err, guide.ErrNotFound) {
 		err = problem.NotFound("The guide has no such page.")
 	}

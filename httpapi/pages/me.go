@@ -6,6 +6,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/pages/page"
+	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/settings"
@@ -14,30 +16,30 @@ import (
 )
 
 func (s *Site) meRoutes() []auth.Route {
-	p := newPage(s, "me", readMe)
-	return []auth.Route{get(mePath, access.SignedIn.About(access.Self), p.show).FromHome()}
+	p := page.New(s.Site, "me", readMe)
+	return []auth.Route{page.Get(paths.Me, access.SignedIn.About(access.Self), p.Show).FromHome()}
 }
 
 // readMe reads the Me page, a menu with the user's own attendance and account. For a teacher, it also lists the work
 // pages that have no tab.
-func readMe(r *request, d *ui.Me) error {
+func readMe(r *page.Request, d *Me) error {
 	if r.Kind() != access.Student {
-		own := address(timesheetsPath, "user_id", strconv.FormatUint(r.User.ID, 10))
+		own := page.URL(paths.Timesheets, "user_id", strconv.FormatUint(r.User.ID, 10))
 		d.Groups = append(d.Groups, ui.MenuGroup{Key: "own", Items: []ui.HubItem{
-			{Key: "checkin", Href: checkInPath, Icon: "home"},
-			{Key: "sick", Href: sickReportPath, Icon: "fever"},
-			{Key: "history", Href: historyPath, Icon: "calendar"},
+			{Key: "checkin", Href: paths.CheckIn, Icon: "home"},
+			{Key: "sick", Href: paths.SickReport, Icon: "fever"},
+			{Key: "history", Href: paths.History, Icon: "calendar"},
 			{Key: "timesheet", Href: own, Icon: "clock"},
 		}})
 	}
 
-	err := r.readState(func(tx *access.Scope) error {
-		dropUnoffered(tx.ReadTx, d.Groups)
+	err := r.ReadState(func(tx *access.Scope) error {
+		page.DropUnoffered(tx.ReadTx, d.Groups)
 		if r.Kind() != access.Teacher {
 			return nil
 		}
 		// work lists the pages for the teacher's responsibilities, with the start page first.
-		work, err := workOf(tx.ReadTx, r.User, attendance.MillisOf(r.Began))
+		work, err := page.WorkOf(tx.ReadTx, r.User, attendance.MillisOf(r.Began))
 		if err != nil {
 			return err
 		}
@@ -47,8 +49,8 @@ func readMe(r *request, d *ui.Me) error {
 				return err
 			}
 		}
-		if tx.HasOwnLessons() && work[0] != todayTab {
-			items = slices.Insert(items, 0, ui.HubItem{Key: "teaching", Href: teachingPath, Icon: "book"})
+		if tx.HasOwnLessons() && work[0] != page.TodayTab {
+			items = slices.Insert(items, 0, ui.HubItem{Key: "teaching", Href: paths.Teaching, Icon: "book"})
 		}
 		if len(items) > 0 {
 			d.Groups = append(d.Groups, ui.MenuGroup{Key: "work", Items: items})
@@ -57,7 +59,7 @@ func readMe(r *request, d *ui.Me) error {
 	})
 
 	d.Groups = append(d.Groups, ui.MenuGroup{Key: "account", Items: []ui.HubItem{
-		{Key: "account", Href: accountPath, Icon: "lock"},
+		{Key: "account", Href: paths.Account, Icon: "lock"},
 		{Key: "guide", Href: guide.Path, Icon: "book"},
 	}})
 	return err
@@ -75,13 +77,13 @@ func withoutGatePages(tx *access.Scope, items []ui.HubItem) ([]ui.HubItem, error
 	var unused []ui.HubItem
 	seesSchool := tx.ToView(tx.Today().Only()).Everyone()
 	if !seesSchool {
-		unused = append(unused, recordsItem)
+		unused = append(unused, page.RecordsItem)
 	}
 	if len(reviews) == 0 {
-		unused = append(unused, reviewsItem)
+		unused = append(unused, page.ReviewsItem)
 	}
 	if len(tx.HeadedGroups()) <= 1 && !seesSchool {
-		unused = append(unused, dashboardItem)
+		unused = append(unused, page.DashboardItem)
 	}
 	return slices.DeleteFunc(items, func(x ui.HubItem) bool { return slices.Contains(unused, x) }), nil
 }
@@ -93,20 +95,20 @@ func workWithoutTab(work []ui.NavItem) (items []ui.HubItem) {
 		switch {
 		case w.Key == "class":
 			items = append(items, ui.HubItem{Key: "class", Href: w.Href, Icon: "class"})
-		case w == staffTab:
+		case w == page.StaffTab:
 			items = append(items, ui.HubItem{Key: "timesheets", Href: w.Href, Icon: "clock"})
-		case w == recapTab:
+		case w == page.RecapTab:
 			items = append(items, ui.HubItem{Key: "recap", Href: w.Href, Icon: "recap"})
-		case w == journalTab:
-			items = append(items, journalItem)
+		case w == page.JournalTab:
+			items = append(items, page.JournalItem)
 		}
 	}
-	if slices.ContainsFunc(work, func(w ui.NavItem) bool { return w != todayTab && w != journalTab }) {
-		items = append(items, dashboardItem, riskItem, reviewsItem)
+	if slices.ContainsFunc(work, func(w ui.NavItem) bool { return w != page.TodayTab && w != page.JournalTab }) {
+		items = append(items, page.DashboardItem, page.RiskItem, page.ReviewsItem)
 	}
 
-	tabs := tabsOf(work)
-	return slices.DeleteFunc(append(items, recordsItem), func(item ui.HubItem) bool {
+	tabs := page.TabsOf(work)
+	return slices.DeleteFunc(append(items, page.RecordsItem), func(item ui.HubItem) bool {
 		return slices.ContainsFunc(tabs, func(tab ui.NavItem) bool { return tab.Href == item.Href })
 	})
 }

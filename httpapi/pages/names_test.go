@@ -4,83 +4,31 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 )
 
-const (
-	handlerFiles  = "*.go"
-	viewFiles     = "../../ui/*.go"
-	templateFiles = "../../ui/templates/*.html"
-)
-
-// readSources returns the contents of the files that match a pattern, by their names without the extension. It omits
-// tests.
-func readSources(t *testing.T, pattern string) map[string]string {
+func readSource(t *testing.T, path string) string {
 	t.Helper()
-	paths, err := filepath.Glob(pattern)
-	if err != nil || len(paths) == 0 {
-		t.Fatalf("found %d files for %s: %v", len(paths), pattern, err)
+	content, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
 	}
-
-	sources := make(map[string]string)
-	for _, path := range paths {
-		if strings.HasSuffix(path, "_test.go") {
-			continue
-		}
-		content, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		sources[strings.TrimSuffix(filepath.Base(path), filepath.Ext(path))] = string(content)
-	}
-	return sources
+	return string(content)
 }
 
-// filesMatching returns the sorted names of the sources that match a regular expression.
-func filesMatching(sources map[string]string, expression string) (names []string) {
-	pattern := regexp.MustCompile(expression)
-	for name, source := range sources {
-		if pattern.MatchString(source) {
-			names = append(names, name)
-		}
-	}
-	slices.Sort(names)
-	return names
-}
-
-func TestHandlerViewAndTemplateOfAPageShareOneFileName(t *testing.T) {
-	handlers, views := readSources(t, handlerFiles), readSources(t, viewFiles)
+func TestViewAndTemplateOfAPageShareOneFileName(t *testing.T) {
 	pageName := regexp.MustCompile(`\{\{define "([A-Z]\w*)"`)
-
-	for file, source := range readSources(t, templateFiles) {
-		for _, match := range pageName.FindAllStringSubmatch(source, -1) {
-			page := match[1]
-			if !strings.Contains(views[file], "\ntype "+page+" ") {
-				t.Errorf("%s.html defines %s, but ui/%s.go does not declare that type", file, page, file)
-			}
-
-			// A page's handler is the file with its reader or an action. If the page has neither, its handler is a
-			// file that names its type. The pages of the setup and the demo have no handler in this package.
-			found := filesMatching(handlers, `d \*ui\.`+page+`\)`)
-			if len(found) == 0 {
-				found = filesMatching(handlers, `ui\.`+page+`\b`)
-			}
-			if len(found) > 0 && !slices.Contains(found, file) {
-				t.Errorf("%s.html defines %s, but its handler is in one of %v", file, page, found)
-			}
-		}
+	files, err := filepath.Glob("*/*.html")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("found %d templates: %v", len(files), err)
 	}
-}
 
-func TestPrefixOfAFileNameIsADocumentedArea(t *testing.T) {
-	doc := readSources(t, "doc.go")["doc"]
-	for _, pattern := range []string{handlerFiles, viewFiles, templateFiles} {
-		for file := range readSources(t, pattern) {
-			area, _, hasPrefix := strings.Cut(file, "_")
-			if hasPrefix && !strings.Contains(doc, "//   - "+area+": ") {
-				t.Errorf("%s in %s: doc.go does not list the area %s", file, pattern, area)
+	for _, file := range files {
+		for _, match := range pageName.FindAllStringSubmatch(readSource(t, file), -1) {
+			view := strings.TrimSuffix(file, ".html") + "_view.go"
+			if !strings.Contains(readSource(t, view), "\ntype "+match[1]+" ") {
+				t.Errorf("%s defines %s, but %s does not declare that type", file, match[1], view)
 			}
 		}
 	}

@@ -5,118 +5,36 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/pages/account"
+	"github.com/hadir-school/hadir/httpapi/pages/lesson"
+	"github.com/hadir-school/hadir/httpapi/pages/page"
+	"github.com/hadir-school/hadir/httpapi/pages/paths"
+	"github.com/hadir-school/hadir/httpapi/pages/rollcall"
+	"github.com/hadir-school/hadir/httpapi/pages/schoolday"
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// Routes returns the route table of the pages. The first route that matches a path wins, so the dashboard with
-// /groups/list precedes the classes with /groups/{id}, the import precedes the people, and
-// /admin/cards/print precedes /admin/cards/{id}.
+// Routes returns the route table of the pages. The first route that matches a path wins.
 func (s *Site) Routes() []auth.Route {
 	table := slices.Concat(
-		// Each user has these pages.
-		s.firstPageRoutes(),
-		s.homeRoutes(),
-		s.signInRoutes(),
-		s.historyRoutes(),
-		s.accountRoutes(),
+		s.account.Routes(),
+		s.rollcall.Routes(),
+		s.lesson.Routes(),
+		s.leave.Routes(),
+		s.frontdesk.Routes(),
+		s.checkins.Routes(),
+		s.overview.Routes(),
+		s.reports.Routes(),
+		s.servers.Routes(),
+		s.devices.Routes(),
+		s.family.Routes(),
+		s.admin.Routes(),
+		s.person.Routes(),
+
 		s.meRoutes(),
-		s.menuRoutes(),
-		s.adminHomeRoutes(),
-
-		// The staff runs the day on these.
-		s.agendaRoutes(),
-		s.dashboardRoutes(),
-		s.classRoutes(),
-		s.dayMessageRoutes(),
-		s.rollCallRoutes(),
-		s.standInRoutes(),
-		s.classListRoutes(),
-		s.practiceRoutes(),
-		s.teachingRoutes(),
-		s.lessonRoutes(),
-		s.meetingRoutes(),
-		s.deskRoutes(),
-		s.todaysHoursRoutes(),
-		s.untakenRoutes(),
-		s.buttonRoutes(),
-		s.daySlipRoutes(),
-		s.batchRoutes(),
-		s.photoRoutes(),
-		s.recordRoutes(),
-		s.onlineRoutes(),
-		s.reviewRoutes(),
-		s.doubtRoutes(),
 		s.undoRoutes(),
-
-		// These are the reports.
-		s.recapRoutes(),
-		s.paperRoutes(),
-		s.earlierTotalsRoutes(),
-		s.monthEndRoutes(),
-		s.timesheetRoutes(),
-		s.teachingJournalRoutes(),
-		s.riskRoutes(),
-		s.pupilTableRoutes(),
-		s.summonsRoutes(),
-
-		// These are for guardians, or about them.
-		s.familyRoutes(),
-		s.guardianRoutes(),
-		s.linkRoutes(),
-		s.replaceAllRoutes(),
-		s.noticeRoutes(),
-		s.gatewayRoutes(),
-
-		// Administrators set up the school on these.
-		s.importRoutes(),
-		s.peopleRoutes(),
-		s.personRoutes(),
-		s.groupRoutes(),
-		s.dutiesRoutes(),
-		s.promotionRoutes(),
-		s.timeRoutes(),
-		s.scheduleRoutes(),
-		s.hoursRoutes(),
-		s.bellRoutes(),
-		s.calendarRoutes(),
-		s.accessRoutes(),
-		s.placesRoutes(),
-		s.letterheadRoutes(),
-		s.paramsRoutes(), s.firstDayRoutes(),
-		s.checklistRoutes(),
-
-		// These are for devices and cards.
-		s.wallRoutes(),
-		s.kioskRoutes(),
-		s.gateRoutes(),
-		s.tokenRoutes(),
-		s.printedRoutes(),
-		s.cardRoutes(),
-		s.reissueRoutes(),
-		s.machineRoutes(),
-
-		// These are about the school's data.
-		s.backupsRoutes(),
-		s.restoredRoutes(),
 		s.auditRoutes(),
-		s.queueRoutes(),
-
-		// These are about the servers. A school that an operator hosts does not have them.
-		auth.AboutMachine(
-			s.clusterRoutes(),
-			s.replicaRoutes(),
-			s.healthRoutes(),
-			s.serverRoutes(),
-			s.findServersRoutes(),
-			s.addressRoutes(),
-			s.fromHomeRoutes(),
-			s.authorityRoutes(),
-			s.certificateRoutes(),
-			s.clockRoutes(),
-			s.exportRoutes(),
-		),
-
-		// These are the same for all callers.
+		auth.AboutMachine(s.healthRoutes()),
 		s.guideRoutes(),
 		s.docsRoutes(),
 		s.fileRoutes(),
@@ -126,11 +44,11 @@ func (s *Site) Routes() []auth.Route {
 	// were opened. The first check applies only to GET, so no route gets both.
 	for i, route := range table {
 		table[i].Failover = failsOver(route)
-		if needsOwnPassword(route) {
-			table[i].Do = s.withOwnPassword(route.Do)
+		if account.NeedsOwnPassword(route) {
+			table[i].Do = s.account.WithOwnPassword(route.Do)
 		}
 		if route.Method == http.MethodPost && !route.Access.Public() {
-			table[i].Do = onlyForViewer(route.Do)
+			table[i].Do = account.OnlyForViewer(route.Do)
 		}
 	}
 	return table
@@ -140,11 +58,34 @@ func (s *Site) Routes() []auth.Route {
 // school's network, FromHome admits teachers and pupils, and FromAnywhere every visitor.
 func (s *Site) fileRoutes() []auth.Route {
 	return []auth.Route{
-		get("/offline", access.Browsers, s.offline).FromHome(),
-		get("/offline/roll", access.Browsers, s.offlineRoll).FromHome(),
-		part("/offline/classes", access.Staff.About(access.Self), sendKeptClasses).FromHome(),
-		file("/assets/{name}", s.asset).FromAnywhere(),
-		file("/sw.js", s.worker).FromHome(),
-		file("/manifest.webmanifest", s.manifest).FromAnywhere(),
+		page.Get("/offline", access.Browsers, s.checkins.SendOffline).FromHome(),
+		page.Get("/offline/roll", access.Browsers, s.rollcall.SendOfflineRoll).FromHome(),
+		page.Part("/offline/classes", access.Staff.About(access.Self), rollcall.SendKeptClasses).FromHome(),
+		page.File("/assets/{name}", s.SendAsset).FromAnywhere(),
+		page.File("/sw.js", s.SendWorker).FromHome(),
+		page.File("/manifest.webmanifest", s.SendManifest).FromAnywhere(),
 	}
+}
+
+// failoverRoutes are the pages and forms of the school day, by method.
+var failoverRoutes = map[string][]string{
+	http.MethodGet: {
+		paths.First, paths.CheckIn, paths.History, paths.Me, "/dashboard", "/groups", "/groups/{id}", rollcall.Route,
+		paths.Teaching, lesson.NewRoute, lesson.Route, paths.Day, paths.Desk, paths.Desk + "/inside", paths.Records, paths.Online,
+		paths.Doubts, paths.Admin, paths.Cluster, paths.Queue, "/assets/{name}",
+		schoolday.NewMeetingRoute, schoolday.MeetingRoute, schoolday.MeetingsRoute,
+		auth.KioskPath, auth.KioskPath + "/state", auth.GatePath, auth.GatePath + "/state",
+		auth.DisplayPath, auth.DisplayPath + "/state",
+	},
+	http.MethodPost: {
+		paths.CheckIn, auth.KioskPath + "/cards", rollcall.Route, lesson.NewRoute, lesson.Route, lesson.Route + "/delete",
+		"/groups/{id}/arrivals", "/people/{id}/check-in", "/people/{id}/notes", "/people/{id}/sent-home",
+		"/people/{id}/messages", "/notes/{id}", "/sign-out", schoolday.NewMeetingRoute, schoolday.MeetingRoute, schoolday.MeetingRoute + "/delete",
+	},
+}
+
+// failsOver reports whether the pages of another server may use a route. That includes the parts of all live pages.
+func failsOver(route auth.Route) bool {
+	isLive := route.Part && route.Method == http.MethodGet && !route.IsFamily()
+	return isLive || slices.Contains(failoverRoutes[route.Method], route.Path)
 }

@@ -7,14 +7,16 @@ import (
 	"testing"
 
 	"github.com/gorilla/mux"
-
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 // The first route that matches wins, so /groups/{id} before /groups/list would hide the latter.
 func TestNoRouteHidesALaterOne(t *testing.T) {
 	t.Parallel()
-	site := &Site{Config: Config{Operator: &admin.Operator{}}}
+	site, err := New(Config{Operator: &admin.Operator{}})
+	if err != nil {
+		t.Fatal(err)
+	}
 	earlier := make(map[string]*mux.Route)
 	for _, route := range site.Routes() {
 		if earlier[route.Path] != nil {

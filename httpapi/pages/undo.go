@@ -8,43 +8,44 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/pages/page"
+	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/bulk"
 	"github.com/hadir-school/hadir/school/undo"
-	"github.com/hadir-school/hadir/ui"
 )
 
 // This file takes back an act: what one press did. The button of the template undo sends its form here from any page. A
 // small act is undone at once. For any other act, the page first shows what will change.
 
 func (s *Site) undoRoutes() []auth.Route {
-	p, staff := newPage(s, "", readUndo), access.Staff.About(access.Person)
+	p, staff := page.New(s.Site, "", readUndo), access.Staff.About(access.Person)
 	return []auth.Route{
-		get(undoPath, staff, showAfter(p, concludeUndo)).FromHome(),
-		post(undoPath, staff, p.form(undoAct)).FromHome(),
+		page.Get(paths.Undo, staff, page.ShowAfter(p, concludeUndo)).FromHome(),
+		page.Post(paths.Undo, staff, p.Form(undoAct)).FromHome(),
 	}
 }
 
 // readUndo describes the act whose event is in the path, and what undoing it would do.
-func readUndo(r *request, d *ui.UndoPage) error {
+func readUndo(r *page.Request, d *UndoPage) error {
 	seq, err := r.PathID()
 	if err != nil {
 		return err
 	}
-	d.Seq, d.Return = seq, cmp.Or(r.site.returnURL(d.Values.Get("return")), d.Return)
+	d.Seq, d.Return = seq, cmp.Or(r.Site.ReturnURL(d.Values.Get("return")), d.Return)
 
-	return r.readState(func(tx *access.Scope) error {
+	return r.ReadState(func(tx *access.Scope) error {
 		p, err := undo.Read(tx, seq)
 		if err != nil {
 			return err
 		}
-		d.Kind, d.At = p.Kind.String(), siteZone(tx.Params().Zone).local(p.At)
+		d.Kind, d.At = p.Kind.String(), page.Zone(tx.Params().Zone).Local(p.At)
 		d.IsUndone, d.Changes = p.IsUndone(), countSubjects(p)
-		if d.About, err = aboutAct(p).text(tx.ReadTx, langOf(r.Request)); err != nil {
+		if d.About, err = aboutAct(p).Text(tx.ReadTx, page.LangOf(r.Request)); err != nil {
 			return err
 		}
 		if p.By.Kind == attendance.UserPrincipal {
-			if d.By, err = namesOf(tx.ReadTx)(p.By.ID); err != nil {
+			if d.By, err = page.NamesOf(tx.ReadTx)(p.By.ID); err != nil {
 				return err
 			}
 		}
@@ -72,18 +73,18 @@ func countSubjects(p undo.Plan) (n int) {
 }
 
 // aboutAct returns the people, the group and the days that an act is about. It names the people only if there are few.
-func aboutAct(p undo.Plan) details {
-	d := details{user: p.UserID, group: p.GroupID, days: p.Days}
-	if users := p.Users(); d.user == 0 && d.group == 0 && len(users) <= maxNamed {
-		d.users = users
+func aboutAct(p undo.Plan) page.Details {
+	d := page.Details{User: p.UserID, Group: p.GroupID, Days: p.Days}
+	if users := p.Users(); d.User == 0 && d.Group == 0 && len(users) <= page.MaxNamed {
+		d.Users = users
 	}
 	return d
 }
 
 // addUndoLines counts the people or groups of each kind of change, and names those whose changes stay.
-func addUndoLines(tx *access.Scope, p undo.Plan, d *ui.UndoPage) error {
+func addUndoLines(tx *access.Scope, p undo.Plan, d *UndoPage) error {
 	for _, what := range undo.Whats {
-		reverted, stays := ui.UndoLine{What: string(what)}, ui.UndoLine{What: string(what)}
+		reverted, stays := UndoLine{What: string(what)}, UndoLine{What: string(what)}
 		seen := make(map[undo.Change]bool)
 		for _, c := range p.Changes {
 			if c.What != what || seen[c] && c.UserID != 0 {
@@ -132,15 +133,15 @@ func nameInUndo(tx *access.Scope, c undo.Change) (string, error) {
 }
 
 // undoAct undoes an act, unless its plan must be confirmed first.
-func undoAct(r *request, in *form, d *ui.UndoPage) (next, error) {
+func undoAct(r *page.Request, in *page.Form, d *UndoPage) (page.Next, error) {
 	seq, err := r.PathID()
 	if err != nil {
 		return nil, err
 	}
-	isConfirmed := in.text("confirmed") != ""
-	if !isConfirmed && in.text("return") == "" {
-		in.values.Set("return", r.site.formPage(r.Request))
-		d.Values = in.values
+	isConfirmed := in.Get("confirmed") != ""
+	if !isConfirmed && in.Get("return") == "" {
+		in.Values.Set("return", r.Site.FormPage(r.Request))
+		d.Values = in.Values
 	}
 
 	p, err := undo.Prepare(r.Context(), r.Caller, seq)
@@ -148,24 +149,24 @@ func undoAct(r *request, in *form, d *ui.UndoPage) (next, error) {
 		return nil, err
 	}
 	if !isConfirmed && !p.IsSmall() && !p.IsUndone() {
-		return stay(http.StatusOK), nil
+		return page.Stay(http.StatusOK), nil
 	}
-	request := undo.Request{Seq: seq, Reason: in.text("reason")}
+	request := undo.Request{Seq: seq, Reason: in.Get("reason")}
 	if err := p.Check(request); err != nil {
 		return nil, err
 	}
 
-	task := bulk.UndoTask(in.keyFor("undo"), request, p)
-	then, err := submit(r, in, d, pathOf(undoPath, seq), task, concludeUndo)
+	task := bulk.UndoTask(in.KeyFor("undo"), request, p)
+	then, err := page.Submit(r, in, d, paths.WithID(paths.Undo, seq), task, concludeUndo)
 	if err != nil {
 		return nil, err
 	}
-	return then.naming(aboutAct(p)), nil
+	return then.Naming(aboutAct(p)), nil
 }
 
 // concludeUndo returns to the page that has offered the undo. If that is unknown, it shows the undone act.
-func concludeUndo(r *request, in *form, _ *ui.UndoPage, o bulk.Outcome) (next, error) {
-	back, err := url.Parse(cmp.Or(r.site.returnURL(in.text("return")), undoPath))
+func concludeUndo(r *page.Request, in *page.Form, _ *UndoPage, o bulk.Outcome) (page.Next, error) {
+	back, err := url.Parse(cmp.Or(r.Site.ReturnURL(in.Get("return")), paths.Undo))
 	if err != nil {
 		return nil, err
 	}
@@ -173,5 +174,5 @@ func concludeUndo(r *request, in *form, _ *ui.UndoPage, o bulk.Outcome) (next, e
 	for name := range back.Query() {
 		params = append(params, name, back.Query().Get(name))
 	}
-	return done(back.Path, "undone", params...), o.Err
+	return page.Done(back.Path, "undone", params...), o.Err
 }

@@ -6,9 +6,9 @@ import (
 	"net/url"
 
 	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/node/choices"
-	"github.com/hadir-school/hadir/ui"
 )
 
 // Each setup mode (new school, join, restore) ends in the same way: it stores the node's configuration in the data
@@ -58,19 +58,19 @@ func (s *Server) finish(r *web.Request, o outcome) error {
 
 // obstacle logs an error from [Server.propose] or [Server.finish], and returns the message and the HTTP status for the
 // page.
-func (s *Server) obstacle(err error) (*ui.SetupObstacle, int) {
+func (s *Server) obstacle(err error) (*pages.SetupObstacle, int) {
 	s.Log.Error("cannot finish the setup", "error", err)
 	// On a machine that hosts many schools, only its operator can fix the problem.
 	if h := s.Proxies.Hosting; h.IsOn() {
-		return &ui.SetupObstacle{Kind: "operator", Detail: h.Operator}, http.StatusInternalServerError
+		return &pages.SetupObstacle{Kind: "operator", Detail: h.Operator}, http.StatusInternalServerError
 	}
 	if port, ok := errors.AsType[*choices.PortError](err); ok {
-		return &ui.SetupObstacle{Kind: "port", Detail: port.Addr}, http.StatusConflict
+		return &pages.SetupObstacle{Kind: "port", Detail: port.Addr}, http.StatusConflict
 	}
 	if errors.Is(err, datadir.ErrNoSpace) {
-		return &ui.SetupObstacle{Kind: "space", Detail: s.MinFree >> 20}, http.StatusInsufficientStorage
+		return &pages.SetupObstacle{Kind: "space", Detail: s.MinFree >> 20}, http.StatusInsufficientStorage
 	}
-	return &ui.SetupObstacle{Kind: "other", Detail: err.Error()}, http.StatusInternalServerError
+	return &pages.SetupObstacle{Kind: "other", Detail: err.Error()}, http.StatusInternalServerError
 }
 
 // readForm reads the fields of a form without files.

@@ -9,14 +9,14 @@ import (
 	"net/http"
 
 	"github.com/hadir-school/hadir/cluster/join"
+	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/node/choices"
-	"github.com/hadir-school/hadir/ui"
 )
 
 // joinSchool serves the setup mode that adds this machine to a running school.
 func (s *Server) joinSchool(r *web.Request) error {
-	var page ui.SetupJoin
+	var page pages.SetupJoin
 	if isRead(r) {
 		return s.pages.Send(r, http.StatusOK, page)
 	}

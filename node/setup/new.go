@@ -10,16 +10,16 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/node/choices"
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/school/input"
-	"github.com/hadir-school/hadir/ui"
 )
 
 // newSchool serves the setup mode that creates a new school.
 func (s *Server) newSchool(r *web.Request) error {
-	page := ui.SetupNew{Now: r.Began}
+	page := pages.SetupNew{Now: r.Began}
 	if isRead(r) {
 		return s.pages.Send(r, http.StatusOK, page)
 	}
@@ -56,7 +56,7 @@ func readSchool(form url.Values) (f choices.Founding, wrong []string) {
 		School: text("school"), TimeZone: text("zone"), AdminName: text("name"), AdminEmail: text("email"),
 		NoGate: isNo("gate"), NoStaff: isNo("staff_attendance"),
 	}
-	if f.TimeZone == ui.OtherZone {
+	if f.TimeZone == pages.OtherZone {
 		f.TimeZone = text("other_zone")
 	}
 	check("school", f.School != "" && attendance.CheckText("school", f.School, attendance.MaxName) == nil)

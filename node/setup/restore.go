@@ -16,11 +16,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster/datadir"
 	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/httpapi/pages"
+	"github.com/hadir-school/hadir/httpapi/pages/servers"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/node/choices"
 	"github.com/hadir-school/hadir/store"
-	"github.com/hadir-school/hadir/ui"
 )
 
 // This file lets a school that has lost its server continue on a new machine. In the setup pages, the user uploads a
@@ -83,13 +84,13 @@ func (s *Server) restoreSchool(r *web.Request) error {
 // restorePage returns the empty form, which lists the backups found on this machine's disks. The list is needed because
 // the Debian package mounts a USB disk for the service alone, so a browser cannot select a file from it. A hosted
 // school gets no list, because the backups on its machine belong to other schools.
-func (s *Server) restorePage(r *web.Request) (page ui.SetupRestore) {
+func (s *Server) restorePage(r *web.Request) (page pages.SetupRestore) {
 	if s.Proxies.Hosting.IsOn() {
 		return page
 	}
 	for i, f := range backup.Find(s.Dir, s.BackupDir, r.Began) {
-		file := ui.BackupFile{At: f.At, Size: ui.Bytes(f.Size), Future: f.Future}
-		page.Found = append(page.Found, ui.FoundBackup{BackupFile: file, Path: f.Path(), Chosen: i == 0})
+		file := servers.BackupFile{At: f.At, Size: servers.Bytes(f.Size), Future: f.Future}
+		page.Found = append(page.Found, pages.FoundBackup{BackupFile: file, Path: f.Path(), Chosen: i == 0})
 	}
 	return page
 }
@@ -121,7 +122,7 @@ func refusalOf(err error) (string, any) {
 
 // receiveAndFinish reads the form, and ends the setup if its backup can be restored. It stores the form's values in
 // page, so that the form can be shown again after an error.
-func (s *Server) receiveAndFinish(r *web.Request, page *ui.SetupRestore) error {
+func (s *Server) receiveAndFinish(r *web.Request, page *pages.SetupRestore) error {
 	s.uploading.Lock()
 	defer s.uploading.Unlock()
 	if needed, err := choices.NeedsSetup(s.Dir); err != nil {
@@ -159,7 +160,7 @@ func (s *Server) receiveAndFinish(r *web.Request, page *ui.SetupRestore) error {
 }
 
 // receive reads the form, and writes the backup to file: the uploaded one, or else the one selected from page.Found.
-func (s *Server) receive(r *web.Request, file io.Writer, page *ui.SetupRestore) error {
+func (s *Server) receive(r *web.Request, file io.Writer, page *pages.SetupRestore) error {
 	form, err := r.HTTP.MultipartReader()
 	var size int64
 	var found string
@@ -196,7 +197,7 @@ func (s *Server) receive(r *web.Request, file io.Writer, page *ui.SetupRestore) 
 		return nil
 	}
 
-	if !slices.ContainsFunc(page.Found, func(f ui.FoundBackup) bool { return f.Path == found }) {
+	if !slices.ContainsFunc(page.Found, func(f pages.FoundBackup) bool { return f.Path == found }) {
 		return errNoFile // its disk was pulled out
 	}
 	for i, f := range page.Found {

@@ -11,7 +11,6 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/ui"
 )
 
 const firstPath = "/setup"
@@ -74,14 +73,14 @@ func (s *Server) guard(r *web.Request) error {
 	if query := r.HTTP.URL.Query(); query.Has("key") && isRead(r) {
 		// A link that was typed may be in lower case.
 		if !isSame(strings.ToUpper(query.Get("key")), s.pass.Secret) {
-			return s.pages.Send(r, http.StatusForbidden, ui.SetupLocked{Wrong: true})
+			return s.pages.Send(r, http.StatusForbidden, pages.SetupLocked{Wrong: true})
 		}
 		r.SetCookie(http.Cookie{Name: cookieName(s.pass.Secret), Value: s.pass.Secret, Path: firstPath})
 		return r.Redirect(firstPath)
 	}
 	cookie, err := r.HTTP.Cookie(cookieName(s.pass.Secret))
 	if err != nil || !isSame(cookie.Value, s.pass.Secret) {
-		return s.pages.Send(r, http.StatusForbidden, ui.SetupLocked{})
+		return s.pages.Send(r, http.StatusForbidden, pages.SetupLocked{})
 	}
 	if new(http.CrossOriginProtection).Check(r.HTTP) != nil {
 		return problem.New(problem.CodeCrossOrigin, "")
@@ -95,7 +94,7 @@ func (s *Server) guard(r *web.Request) error {
 
 // admitted serves a mode's page, or the first page, to a browser that guard has admitted.
 func (s *Server) admitted(r *web.Request) error {
-	first := ui.Setup{Lost: s.lost}
+	first := pages.Setup{Lost: s.lost}
 	for _, m := range modes {
 		if m.name == "join" && s.Proxies.Hosting.IsOn() { // On a shared host, only its operator adds servers.
 			continue

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/site/hosting"
-	"github.com/hadir-school/hadir/ui"
 )
 
 // Starting is a node's HTTP handler during startup. Until End is called, it responds to browsers and /readyz that the
@@ -102,5 +102,5 @@ func (s *site) sendStarting(r *web.Request) error {
 	const seconds = "3"
 	r.Header().Set("Retry-After", seconds)
 	r.Header().Set("Refresh", seconds)
-	return s.pages.Send(r, http.StatusServiceUnavailable, ui.Starting{})
+	return s.pages.Send(r, http.StatusServiceUnavailable, pages.Starting{})
 }

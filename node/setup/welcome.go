@@ -11,8 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/httpapi/web"
-	"github.com/hadir-school/hadir/ui"
 )
 
 // When the setup ends, the node takes over its port, so the node must serve the setup's last page. That page leads the
@@ -141,7 +141,7 @@ func (h *welcome) route(r *web.Request) error {
 		}
 		// Warning announces the browser's certificate warning, which follows if the user moves from plain HTTP to the
 		// node's own HTTPS. Sheet offers the recovery sheet to the browser that has created the school.
-		return h.pages.Send(r, http.StatusOK, ui.SetupDone{
+		return h.pages.Send(r, http.StatusOK, pages.SetupDone{
 			URL: cmp.Or(h.Proxies.Origin, base.String()), Late: path == latePath, Joined: h.Joined,
 			Warning:  h.Secure && !r.Secure() && h.Proxies.Origin == "",
 			Restored: h.Restored.At, NewKey: h.Restored.NewKey, Sheet: h.First.isHeldBy(r.HTTP),

@@ -73,7 +73,10 @@ func (table routeTable) isOpenOutside(r *http.Request) bool {
 var fullTable = sync.OnceValue(func() routeTable {
 	operator := &admin.Operator{Demo: &fakeDemo{}}
 	api := rest.New(rest.Config{Operator: operator, Accounts: []admin.Account{{}}})
-	site := &pages.Site{Config: pages.Config{Operator: operator}}
+	site, err := pages.New(pages.Config{Operator: operator})
+	if err != nil {
+		panic(err) // The embedded templates are broken.
+	}
 	return newRouteTable(slices.Concat(api.Routes(), site.Routes(), selfcheck.Routes(nil)))
 })
 

@@ -77,7 +77,7 @@ func TestNPMShowsItsErrorsDespiteTheUsersSettings(t *testing.T) {
 func TestEveryCallOfNPMTakesItsSettingsFromOneFile(t *testing.T) {
 	// The pattern matches a flag of npm, in a shell command or among the arguments of a Go function.
 	withFlag := regexp.MustCompile(`\bnpm(?:[", ]+[a-z]+)*[", ]+-[-a-z]+`)
-	callers := []string{"Dockerfile", "ui/page_bundles.go", "ui/bundles/build.go", "tests/released/released.go"}
+	callers := []string{"Dockerfile", "ui/bundles.go", "ui/bundles/build.go", "tests/released/released.go"}
 	for _, name := range slices.Concat(makefilesOf(read(t, "Makefile")), callers) {
 		for _, call := range withFlag.FindAllString(read(t, name), -1) {
 			t.Errorf("%s runs %s: move the flag into ui/.npmrc", name, call)

@@ -36,7 +36,7 @@ var All = []Suite{
 		"TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes", "TestSchoolGrowsByTokensAndLosesItsFirstServer",
 		"TestSetupBehindNginxHasOnlyTheAdvertisedAddress").
 		checks("node/setup node/choices node/serve cluster/join jobs/backup school/site/backups school/site/servers " +
-			"httpapi/pages/servers_address.go httpapi/web/proxy.go"),
+			"httpapi/pages/servers/address.go httpapi/web/proxy.go"),
 	long("year", "./tests/system", "TestSchoolLivesAYearByTheGuide").
 		checks("school/people school/imports school/reports/recap school/site/checklist httpapi/pages"),
 	long("class-lists", "./tests/http", "TestClassListsOfGeneratedYears").
@@ -50,11 +50,11 @@ var All = []Suite{
 		checks("school/parents/notices school/incomplete export/gateway"),
 	long("from-home", "./tests/system", "TestParentReportsASickChildThroughATunnel").with("openssh-server").
 		checks("deploy/tunnel docs/operate/from-home.md school/site/home school/parents/link httpapi/selfcheck " +
-			"httpapi/outside.go httpapi/auth/outside.go node/serve/outside.go httpapi/pages/family*.go"),
+			"httpapi/outside.go httpapi/auth/outside.go node/serve/outside.go httpapi/pages/family"),
 	long("photos", "./tests/browser", "TestLetterOutlivesTheLeaderAndThenLeavesEveryFile",
 		"TestSheetKeepsThePhotoAfterARefusalAndRetriesOnlyThePhoto").
 		checks("school/photos internal/picture fsm/photo.go store/photos.go store/wipe.go cluster/retention.go " +
-			"httpapi/pages/leave_photo.go ui/src/lib/*photo.ts"),
+			"httpapi/pages/leave/photo.go ui/src/lib/*photo.ts"),
 	long("press", "./tests/http", "TestEveryLinkAndFormOfEveryPageWorks", "TestNoPageAssumesAGateBeforeTheRollCall").
 		checks("httpapi/pages tests/http/press* ui/templates school/access"),
 	long("survey", "./tests/largeschool", "TestEveryLinkAndFormWorksInALargeSchool",
@@ -62,7 +62,7 @@ var All = []Suite{
 		checks("httpapi/pages ui/templates school/bulk school/reports deploy/nginx tests/largeschool " +
 			"tests/http/presstest"),
 	long("forms", "./tests/browser", "TestEveryFormOutlivesItsSignIn", "TestPagesAtTheEndOfASignIn").
-		checks("ui/src ui/templates httpapi/pages/page_signin.go"),
+		checks("ui/src ui/templates httpapi/pages/*/*.html httpapi/pages/account/signin.go"),
 	long("mornings", "./school/parents/notices", "TestMornings", "TestKeptOpenItemsEqualFreshOnes").
 		checks("school/parents/notices school/gates"),
 	long("weeks", "./tests/presence", "TestWeeksAgreeWithTheTruth", "TestNoEntryChangesTheAttendanceCodeOfAClassmate",
@@ -79,8 +79,8 @@ var All = []Suite{
 			"cmd/hadir/host.go school/site/hosting docs/operate/hosting.md docs/operate/host-recovery.md " +
 			"docs/operate/three-hosts.md"),
 	long("go-install", "./tests/system", "TestGoAloneInstallsAUsableBinary").
-		checks("go.mod cmd/hadir/version.go cmd/hadir/buildui.go demo/run.go ui/ui.go ui/page_assets.go " +
-			"ui/page_bundles.go ui/bundles ui/build ui/build.mjs ui/package.json ui/.npmrc ui/dist " +
+		checks("go.mod cmd/hadir/version.go cmd/hadir/buildui.go demo/run.go ui/ui.go ui/assets.go " +
+			"ui/bundles.go ui/bundles ui/build ui/build.mjs ui/package.json ui/.npmrc ui/dist " +
 			"docs/operate/source.md"),
 	long("windows", "./tests/system", "TestWindowsKeepsCheckInsThroughKillsAndARestore",
 		"TestWindowsOpensTheSetupAndContinuesAsAService").with("wine", "wine64").
@@ -90,14 +90,14 @@ var All = []Suite{
 		checks("node/certs school/site/domain"),
 	long("untrusted", "./tests/browser", "TestScreensReportAMissingCertificateUntilItIsInstalled").with("chromium").
 		checks("ui/src/lib/certificate.ts ui/src/lib/upkeep.ts ui/src/lib/paired.ts ui/src/sw.ts ui/src/pairing.ts " +
-			"httpapi/pages/devices_paired.go school/access/activity"),
+			"httpapi/pages/devices/paired.go school/access/activity"),
 	long("three-servers", "./tests/browser", "TestScreensRollCallAndLivePageMoveToAnotherServer",
 		"TestOpenPageFollowsAnAdditionAndARemoval", "TestPageOffersTheServersThatItsBrowserDistrusts",
 		"TestPhonesKeepTheirFirstReceiptThroughALostQuorum").
-		checks("ui/src httpapi/failover.go httpapi/*/failover.go httpapi/pages/page_failover.go queue fsm/checkin.go"),
+		checks("ui/src httpapi/failover.go httpapi/*/failover.go httpapi/pages/page/failover.go queue fsm/checkin.go"),
 	long("open-pages", "./tests/browser", "TestDevicesStayRightFromAnUpgradeToALateRestore").
-		checks("ui/src ui/page_assets.go school/resend school/checkin school/register store/losses.go " +
-			"store/turnouts.go httpapi/pages/offline_resend*.go httpapi/pages/devices_*.go"),
+		checks("ui/src ui/assets.go school/resend school/checkin school/register store/losses.go " +
+			"store/turnouts.go httpapi/pages/rollcall/resend*.go httpapi/pages/devices"),
 	long("new-forms", "./tests/system", "TestFormsStoreTheSameOnPreviousRelease").
 		checks("httpapi/pages ui/templates internal/release tests/http/presstest tests/largeschool"),
 	long("load", "./tests/system", "TestClusterGrowsAndShrinksUnderLoad", "TestStreamHasNoGapAcrossNodes",
@@ -126,21 +126,20 @@ var All = []Suite{
 		with(otherBrowsers...).
 		checks("ui/src ui/build httpapi/web/request.go tests/browser/webdriver"),
 	long("prints", "./tests/browser", "TestEveryPrintIsWholeInEachBrowser").with(otherBrowsers...).
-		checks("ui/css ui/templates tests/browser/webdriver"),
+		checks("ui/css ui/templates httpapi/pages/*/*.html tests/browser/webdriver"),
 	long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone", "TestTeachersAndKiosksSeeAWrongClock",
 		"TestRollCallAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime",
 		"TestPhoneResendsLessonsInOrderAndShowsARefusal", "TestTeachersFirstPageWithoutAGate").
-		checks("school/lessons ui/lesson_*.go ui/css ui/templates ui/src httpapi/pages/lesson_*.go " +
-			"httpapi/pages/offline_*.go school/resend"),
+		checks("school/lessons ui/css ui/templates ui/src httpapi/pages/lesson httpapi/pages/rollcall school/resend"),
 	long("failover", "./tests/browser", "TestPageShowsKillFreezeAndLostMajorityAndLosesNothing",
 		"TestPageAtANodeTellsARealFailover").
-		checks("ui/src/stage ui/src/cluster.ts ui/templates/servers_stage.html ui/css/cluster.css demo/*.go " +
+		checks("ui/src/stage ui/src/cluster.ts httpapi/pages/servers/stage.html ui/css/cluster.css demo/*.go " +
 			"demo/balancer cluster/elections.go cluster/watch.go httpapi/live/cluster.go"),
 	long("replicas", "./tests/browser", "TestReplicasPageKeepsACutAfterAReloadAndTheRowsOfADeadNode").
-		checks("ui/src/replicas ui/src/replicas.ts ui/templates/servers_replicas.html ui/css/replicas.css " +
-			"ui/css/cluster.css httpapi/pages/servers_replicas.go"),
+		checks("ui/src/replicas ui/src/replicas.ts httpapi/pages/servers/replicas.html ui/css/replicas.css " +
+			"ui/css/cluster.css httpapi/pages/servers/replicas.go"),
 	long("looks-of-pages", "./tests/browser", "TestPagesAreAccessible", "TestPagesAreAccessibleInIndonesian").
-		checks("ui/css ui/templates ui/texts tests/browser/tour"),
+		checks("ui/css ui/templates httpapi/pages/*/*.html ui/texts tests/browser/tour"),
 	long("looks-of-states", "./tests/browser", "TestPageOpensOffline", "TestDashboardUpdatesInPlace",
 		"TestThreeDesksOnOneMorning", "TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum",
 		"TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan",
@@ -155,7 +154,7 @@ var All = []Suite{
 		"TestCorrectionIsChosenByItsLetterAndUndoneFromTheDaysList",
 		"TestTimesheetAndSummaryOfFiftyPrintOnOnePage", "TestWallFollowsArrivalsUntilItIsRevoked",
 		"TestDayWithoutPowerGoesFromTheQuestionToTheSignedSheet", "TestFirstPageWithAChecklistIsAccessible").
-		checks("ui/css ui/templates ui/page_layout.go ui/src"),
+		checks("ui/css ui/templates httpapi/pages/*/*.html ui/layout.go ui/src"),
 	long("verdict", "./tests/system", "TestHealthStatusAgreesWithACheckInUnderEveryFault").
 		checks("school/site/health school/incomplete cluster/status.go cluster/stall.go cluster/faults"),
 	long("demo", "./cmd/hadir", "TestFullDemoAgreesWithItsSQLCopiesAfterFaults").
@@ -179,7 +178,7 @@ var All = []Suite{
 			"ui/build/licenses.mjs tests/bench/peers client/api client/bench tests/bench/slow " +
 			"tests/system/harness */*/*_other.go */*/*_unix.go"),
 	call("go-alone", "test-go-alone").
-		checks("go.mod tests/needs tests/tools tests/*/main_test.go ui/page_assets.go"),
+		checks("go.mod tests/needs tests/tools tests/*/main_test.go ui/assets.go"),
 	call("date", "test", "DATE=future", "PKG=./...").
 		checks("internal/clock tests/timeshift school/*/*_test.go tests/http"),
 

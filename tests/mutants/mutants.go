@@ -875,7 +875,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "page-moved", breaks: "a bookmark leads nowhere",
-		edits: []edit{{"httpapi/pages/page_paths.go", `"/history"`, `"/month"`}},
+		edits: []edit{{"httpapi/pages/paths/paths.go", `"/history"`, `"/month"`}},
 		pkgs:  promiseTests,
 	},
 	{

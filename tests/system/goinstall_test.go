@@ -17,6 +17,7 @@ import (
 	"golang.org/x/net/html"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
@@ -224,7 +225,7 @@ func takeCheckInAndRoll(t *testing.T, program string, env []string) *pc {
 	wantText(t, p.proc.Stderr.String(), "JavaScript is not built", "kiosk", "live pages", "offline", "hadir build-ui")
 
 	today := time.Now().In(noonZone()).Format(time.DateOnly)
-	p.want(p.sendForm("/setup/new", "/setup/new", "school", "SMP Contoh", "zone", ui.OtherZone,
+	p.want(p.sendForm("/setup/new", "/setup/new", "school", "SMP Contoh", "zone", pages.OtherZone,
 		"other_zone", noonZone().String(), "name", "Admin", "email", pcLogin,
 		"password", pcPassword, "again", pcPassword,
 	), "The server is running")

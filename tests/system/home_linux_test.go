@@ -19,10 +19,10 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/httpapi/pages/leave"
 	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
 	"github.com/hadir-school/hadir/tests/system/harness"
-	"github.com/hadir-school/hadir/ui"
 )
 
 const (
@@ -114,7 +114,7 @@ func TestParentReportsASickChildThroughATunnel(t *testing.T) {
 	if day == nil {
 		t.Fatalf("the sheet for sickness proposes no day:\n%s", sheet)
 	}
-	sent := parent.submit(child+"/report", "form", ui.LeaveSheetID, "code", "sick", "text", "Demam", day[1], day[2])
+	sent := parent.submit(child+"/report", "form", leave.LeaveSheetID, "code", "sick", "text", "Demam", day[1], day[2])
 	parent.want(sent, "Sent to the homeroom teacher.")
 	teacher.want(teacher.open(class), "from a parent")
 	teacher.want(teacher.open(class), "Demam")

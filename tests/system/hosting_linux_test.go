@@ -18,10 +18,10 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
-	"github.com/hadir-school/hadir/ui"
 )
 
 const hostedSchools, hostedPupils = 20, 40
@@ -108,7 +108,7 @@ func takeFirstRoll(t *testing.T, link string) {
 	wantText(t, v.text("main"), "Yayasan Contoh")
 	follow(`a[href="/setup/new"]`)
 	v.fill("#school", "SMP Contoh")
-	v.onElement("#zone", fmt.Sprintf(`el.value = %q; el.dispatchEvent(new Event("change"))`, ui.OtherZone))
+	v.onElement("#zone", fmt.Sprintf(`el.value = %q; el.dispatchEvent(new Event("change"))`, pages.OtherZone))
 	v.fill("#other_zone", noonZone().String())
 	v.click("#gate [value=no]")
 	v.click("#staff_attendance [value=yes]")

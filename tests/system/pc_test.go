@@ -21,9 +21,9 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/tests/ports"
 	"github.com/hadir-school/hadir/tests/system/harness"
-	"github.com/hadir-school/hadir/ui"
 )
 
 // patience bounds each wait of a school, on a busy machine.
@@ -208,7 +208,7 @@ var noonZone = sync.OnceValue(func() *time.Location {
 // foundSchoolAtNoon founds the school in noonZone, for a test that needs a running session.
 func (p *pc) foundSchoolAtNoon() {
 	p.t.Helper()
-	p.want(p.submit("/setup/new", "school", "SMAN 1 Contoh", "zone", ui.OtherZone, "other_zone", noonZone().String(),
+	p.want(p.submit("/setup/new", "school", "SMAN 1 Contoh", "zone", pages.OtherZone, "other_zone", noonZone().String(),
 		"name", "Admin", "email", pcLogin, "password", pcPassword, "again", pcPassword,
 	), "The server is running")
 }

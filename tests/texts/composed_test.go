@@ -80,7 +80,7 @@ func ofOutcomes(s *source) map[string]values {
 		"lost_in_restore time_unknown twelve_hour unclear"
 	requests := s.from("school/facts", "Decider").after("requested_")
 	// The page of an enrolment has a confirmation of its own.
-	direct := s.from(pages, "done()", "afterLesson()").but("enrolled")
+	direct := s.from(pages, "Done()", "afterLesson()").but("enrolled")
 	notes := s.from(rules, "noteStateNames").after("note_")
 	return map[string]values{
 		"undo.heading.*": s.from(rules, "actNames"),
@@ -115,7 +115,7 @@ func ofTheDay(s *source) map[string]values {
 		"code.*":       codes,
 		"flag.*":       s.from(rules, "flagNames"),
 		"kind.*":       kinds,
-		"show.*":       s.from(pages, "filters").but(strings.Join(codes, " ")),
+		"show.*":       s.from(pages, "Filters").but(strings.Join(codes, " ")),
 		"tallied.*":    codes.and(s.among("ui", "left arrived visitors requests")),
 		"banner.*":     s.from(pages, "bannerOf").but("off"),
 		"latereason.*": s.among("ui", "traffic overslept rain vehicle family"),
@@ -192,7 +192,7 @@ func ofDevices(s *source) map[string]values {
 		"reader.*":      s.from(rules, "CardFormat"),
 
 		"doubts.*":   s.among(pages, "outside shared new early remote skipping no_lesson"),
-		"evidence.*": s.from(pages, "uiEvidence").and(evidence).and(s.among(pages, "remote")),
+		"evidence.*": s.from(pages, "EvidenceView").and(evidence).and(s.among(pages, "remote")),
 	}
 }
 

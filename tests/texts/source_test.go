@@ -76,8 +76,22 @@ func (s *source) add(l literal) {
 // word matches a string that can be a part of a key.
 var word = regexp.MustCompile(`^[a-z0-9_]+(\.[a-z0-9_]+)*$`)
 
+// folderOf returns the folder under which the strings of a file are found. All areas of the pages count as one, with
+// their templates and their views apart from their handlers.
+func folderOf(file string) string {
+	switch {
+	case path.Ext(file) == ".html":
+		return templates
+	case strings.HasSuffix(file, "_view.go"):
+		return "ui"
+	case strings.HasPrefix(file, pages+"/"):
+		return pages
+	}
+	return path.Dir(file)
+}
+
 func (s *source) declare(file, name string, values ...string) {
-	at := place{path.Dir(file), name}
+	at := place{folderOf(file), name}
 	for _, value := range values {
 		if word.MatchString(value) {
 			s.declared[at] = append(s.declared[at], value)

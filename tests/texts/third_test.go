@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/httpapi/openapi"
+	"github.com/hadir-school/hadir/httpapi/pages/account"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/sheet"
@@ -63,7 +64,7 @@ func addTrialLanguage(t *testing.T) {
 
 func TestThirdLanguageIsOneFile(t *testing.T) {
 	addTrialLanguage(t)
-	pages, err := ui.New()
+	pages, err := ui.New(account.Templates, os.DirFS("../../httpapi/pages"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -84,9 +85,9 @@ func TestThirdLanguageIsOneFile(t *testing.T) {
 	}
 
 	lang := ui.PreferredLang("fr, xx-XX;q=0.8, en;q=0.5")
-	want("the sign-in", text(pages.Render("SignIn", ui.Frame{Lang: lang}, ui.SignIn{})),
+	want("the sign-in", text(pages.Render("SignIn", ui.Frame{Lang: lang}, account.SignIn{})),
 		`<html lang="xx">`, "Skip to contënt", `?lang=id" hreflang="id">Bahasa Indonesia</a> <a`, `>English</a>`)
-	want("the switch", text(pages.Render("SignIn", ui.Frame{Lang: ui.English}, ui.SignIn{})),
+	want("the switch", text(pages.Render("SignIn", ui.Frame{Lang: ui.English}, account.SignIn{})),
 		`?lang=xx" hreflang="xx">Trial</a>`)
 	want("a report", text(sheet.Encode(sheet.CSV, recap.BlankList("X-1", []string{"Ani"}, lang))), "Namë")
 

@@ -1,5 +1,5 @@
 // The directory lists the servers that a page may use when its own server fails. The browser stores the latest one for
-// the service worker and its shells. httpapi/pages/page_failover.go is the server's side.
+// the service worker and its shells. httpapi/pages/page/failover.go is the server's side.
 import { openStore, withTimeout } from "./disk";
 
 export interface Server {

@@ -170,7 +170,7 @@ export interface Step {
 
 /**
  * hueOf returns the class that colours a node's name. The last character selects one of five colours, so n1, n2 and n3
- * differ. nodeHue in checkin_records.go has the same rule.
+ * differ. nodeHue in pulse.go has the same rule.
  */
 export const hueOf = (node: string): string => `hue-${(node.charCodeAt(node.length - 1) + 2) % 5}`;
 

@@ -1,0 +1,87 @@
+package frontdesk
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/pages/page"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/people"
+)
+
+// When a device reads a card that belongs to no user, the front desk (the teacher on duty) sees it in a list, and can
+// find out whose card it is. This file builds that list.
+
+// readUnknownCards lists the badges (cards or PINs) that were used at a device but belong to no user, each with its
+// first check-in. It covers today, and a night session that is still running.
+func (b Rows) readUnknownCards(cards *people.FormerCards, d *DeskBoard) error {
+	// Collect the event number of each badge's first check-in, unless the badge has been assigned to a user since.
+	var firsts []uint64
+	seen := make(map[attendance.Identifier]bool)
+	for day, _ := b.Tx.Params().Zone.Day(b.since); day <= b.day; day++ {
+		for badge, seq := range b.Tx.UnknownBadges(day, attendance.Identifier{}) {
+			if seen[badge] {
+				continue
+			}
+			e, errEvent := b.Tx.Event(seq)
+			user, err := b.Tx.HolderID(badge)
+			if err := cmp.Or(errEvent, err); err != nil {
+				return err
+			}
+			if tap, _ := e.Detail.(attendance.Tap); user == 0 && tap.At >= b.since {
+				seen[badge] = true
+				firsts = append(firsts, seq)
+			}
+		}
+	}
+	// Show the newest badges first, as many as the list has room for.
+	d.AllCards = len(firsts)
+	slices.Sort(firsts)
+	for _, seq := range slices.Backward(firsts[max(0, len(firsts)-maxRowsOf(d)):]) {
+		row, _, err := ReadUnknownCard(b.Tx, cards, seq)
+		if err != nil {
+			return err
+		}
+		d.Cards = append(d.Cards, row)
+	}
+	return nil
+}
+
+// ReadUnknownCard returns today's check-in of an unknown badge, and the badge.
+func ReadUnknownCard(
+	tx *access.Scope, cards *people.FormerCards, seq uint64,
+) (row UnknownCard, badge attendance.Identifier, err error) {
+	tap, sender, err := people.UnknownBadge(tx, seq)
+	if err != nil {
+		return row, badge, err
+	}
+	device, err := tx.Token(sender)
+	if err != nil {
+		return UnknownCard{}, attendance.Identifier{}, err
+	}
+	former, err := cards.Holder(tx.ReadTx, tap.Badge)
+	if err != nil {
+		return UnknownCard{}, attendance.Identifier{}, err
+	}
+
+	at := page.Zone(tx.Params().Zone).Local(tap.At)
+	row = UnknownCard{Seq: seq, Badge: BadgeView(tap.Badge), At: at, Device: device.Name, IsReplaced: former.ID != 0}
+	if former.Role == attendance.Student {
+		row.Former = tx.NameInSchool(former.ID, former.Name)
+	}
+	if tap.Badge.Kind.IsScanned() {
+		row.ByHand = tap.Day.String()
+	}
+	return row, tap.Badge, nil
+}
+
+// BadgeView returns a PIN in full, and of a card only the last four characters. They are enough to tell cards apart, but
+// not to check in.
+func BadgeView(id attendance.Identifier) Badge {
+	b := Badge{Kind: id.Kind.String(), Digits: id.Value}
+	if id.Kind != attendance.MachinePIN {
+		b.Digits = id.Value[max(0, len(id.Value)-4):]
+	}
+	return b
+}

@@ -1,0 +1,34 @@
+package ui
+
+// LeaveForm is one of several forms about leave on a page.
+type LeaveForm struct {
+	Inputs
+	ID string // makes the ids of its fields unique
+	// Open reports whether the form is unfolded, because it was sent and refused.
+	Open bool
+}
+
+// Field returns a field with an HTML input type. label selects its texts.
+func (f LeaveForm) Field(name, inputType, label string) LeaveField {
+	return LeaveField{f.Input(name, inputType), f.ID + "-" + name, label}
+}
+
+// LeaveField is a field of a LeaveForm.
+type LeaveField struct {
+	Input
+	ID, Label string
+}
+
+// CoveredDays are consecutive days that already have leave.
+type CoveredDays struct {
+	Dates
+	Code  Code
+	State string // requested or approved
+}
+
+// Overlap is the question whether to save a note for days that already have leave.
+type Overlap struct {
+	Days []CoveredDays
+	// Confirmation is the value of the checkbox that answers the question.
+	Confirmation string
+}

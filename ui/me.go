@@ -1,4 +1,0 @@
-package ui
-
-// Me is the menu with a user's personal pages, and with the pages that no other tab lists.
-type Me struct{ Groups []MenuGroup }
