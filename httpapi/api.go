@@ -154,8 +154,9 @@ const (
 // complete checks required fields and sets defaults.
 func (c *Config) complete() error {
 	for name, value := range map[string]any{
-		"Node": c.Node, "Clock": c.Clock, "Rand": c.Rand, "Queue": c.Queue, "Backlog": c.Backlog, "Jobs": c.Jobs, "Webhooks": c.Webhooks,
-		"Exports": c.Exports, "Archive": c.Archive, "Watcher": c.Watcher,
+		"Node": c.Node, "Clock": c.Clock, "Rand": c.Rand, "Queue": c.Queue, "Backlog": c.Backlog, "Jobs": c.Jobs,
+		"Webhooks": c.Webhooks,
+		"Exports":  c.Exports, "Archive": c.Archive, "Watcher": c.Watcher,
 	} {
 		if value == nil {
 			return fmt.Errorf("httpapi: Config.%s is required", name)
@@ -217,7 +218,10 @@ func New(c Config) (*API, error) {
 	node.Shifted, node.Hosting = c.Shifted, c.Hosting
 	a := &API{
 		Config: c, origin: http.NewCrossOriginProtection(), activity: activity.New(c.Node, c.Log),
-		web: web.Config{Node: c.Node.Name(), Clock: c.Clock, Rand: c.Rand, Log: c.Log, Proxies: c.TrustedProxies, BodyTimeout: c.BodyTimeout},
+		web: web.Config{
+			Node: c.Node.Name(), Clock: c.Clock, Rand: c.Rand, Log: c.Log, Proxies: c.TrustedProxies,
+			BodyTimeout: c.BodyTimeout,
+		},
 	}
 	a.web.Hosting = c.Hosting
 	a.share, a.turns = auth.NewShare(), auth.NewTurns(max(1, runtime.GOMAXPROCS(0)/2), c.Clock)

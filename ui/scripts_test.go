@@ -20,8 +20,10 @@ func TestOnlyABinaryWithoutJavaScriptSaysSo(t *testing.T) {
 		page any
 		key  string // of the text that it shows without JavaScript
 	}{
-		{admin.AdminHome{}, "unbuilt"}, {devices.Tokens{}, "unbuilt"}, {servers.Cluster{}, "unbuilt"}, {devices.Pairing{Path: "/kiosk"}, "unbuilt"},
-		{devices.Kiosk{}, "unbuilt.screen.ask"}, {devices.Gate{}, "unbuilt.screen.ask"}, {checkins.Doubts{}, "unbuilt.reload"},
+		{admin.AdminHome{}, "unbuilt"}, {devices.Tokens{}, "unbuilt"}, {servers.Cluster{}, "unbuilt"},
+		{devices.Pairing{Path: "/kiosk"}, "unbuilt"},
+		{devices.Kiosk{}, "unbuilt.screen.ask"}, {devices.Gate{}, "unbuilt.screen.ask"},
+		{checkins.Doubts{}, "unbuilt.reload"},
 		{devices.Pairing{Path: "/wall"}, ""}, {devices.Wall{}, ""}, {account.SignIn{}, ""},
 	}
 	for _, isBundled := range []bool{false, ui.HasScripts()} {
@@ -54,8 +56,10 @@ func TestExactlyThePagesThatShouldBeLiveSayThatTheyAreNot(t *testing.T) {
 		page   any
 		isLive bool
 	}{
-		{checkins.Records{Part: "/records/rows"}, true}, {checkins.Home{Taps: []checkins.Tap{{Kind: "in"}, {Kind: "out"}}}, true},
-		{overview.Dashboard{}, true}, {checkins.Doubts{}, true}, {servers.Cluster{}, true}, {servers.SinglePC{}, true}, {servers.Address{}, true},
+		{checkins.Records{Part: "/records/rows"}, true},
+		{checkins.Home{Taps: []checkins.Tap{{Kind: "in"}, {Kind: "out"}}}, true},
+		{overview.Dashboard{}, true}, {checkins.Doubts{}, true}, {servers.Cluster{}, true}, {servers.SinglePC{}, true},
+		{servers.Address{}, true},
 		{servers.Backups{}, true},
 		{checkins.Records{}, false}, {admin.People{}, false}, {devices.Tokens{}, false}, {account.SignIn{}, false},
 	}

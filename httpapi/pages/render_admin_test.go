@@ -115,7 +115,9 @@ func adminPages() map[string]any {
 		Inputs: ui.Inputs{Form: ui.Form{Key: "k", Problem: "too_old", Wrong: []string{"note"}}, Stale: true},
 		Decide: true, At: 7, Note: bad, List: list,
 	}
-	reviews.Outages = []checkins.Outage{{First: at, Last: at, Others: 2, Seqs: []uint64{8, 9}, Names: []string{bad, "Budi"}}}
+	reviews.Outages = []checkins.Outage{
+		{First: at, Last: at, Others: 2, Seqs: []uint64{8, 9}, Names: []string{bad, "Budi"}},
+	}
 	for _, reason := range []string{"", "too_old", "clock_suspect", "of_tomorrow"} {
 		reviews.Rows = append(reviews.Rows,
 			checkins.Review{Seq: 7, For: "tap", Name: bad, Kind: "in", Node: "n1", Reason: reason, Received: at, Claimed: at, Key: "k"},
@@ -181,7 +183,8 @@ func adminPages() map[string]any {
 		}}},
 		Totals: checkins.RecordTotals{
 			Nodes: []checkins.NodeCount{{Name: bad, Count: 2}}, Recorded: 2, Duplicates: 1, LacksArea: true,
-			Where: checkins.NewWherePlot([]checkins.Area{{Points: []checkins.PlotPoint{{}}, Radius: 100}}, []checkins.Spot{{Place: "outside"}}),
+			Where: checkins.NewWherePlot([]checkins.Area{{Points: []checkins.PlotPoint{{}}, Radius: 100}},
+				[]checkins.Spot{{Place: "outside"}}),
 		},
 	}
 	return map[string]any{
@@ -212,7 +215,9 @@ func adminPages() map[string]any {
 		},
 		"move": admin.MovePage{
 			Action: "/",
-			Picked: devices.Picked{People: people, Skipped: []devices.SkippedPerson{{Name: bad, Why: "left"}}, List: "/"},
+			Picked: devices.Picked{
+				People: people, Skipped: []devices.SkippedPerson{{Name: bad, Why: "left"}}, List: "/",
+			},
 		},
 		"leavers":  admin.LeaversPage{Action: "/", Picked: devices.Picked{People: people, List: "/"}},
 		"returns":  admin.ReturnsPage{Action: "/", Picked: devices.Picked{People: people, List: "/"}},
@@ -222,7 +227,8 @@ func adminPages() map[string]any {
 			Action: "/", Picked: devices.Picked{People: people, List: "/"}, CheckIns: map[uint64]int{people[0].ID: 3},
 		},
 		"removed": admin.RemovalPage{
-			IsDone: true, Picked: devices.Picked{People: people, List: "/"}, Undo: ui.Undo{Seq: 9, Label: "removal.undo"},
+			IsDone: true, Picked: devices.Picked{People: people, List: "/"},
+			Undo: ui.Undo{Seq: 9, Label: "removal.undo"},
 		},
 		"person": person.PersonPage{
 			PersonDay: person.PersonDay{Inputs: ui.Inputs{Form: done("person_added")}, Name: bad},
@@ -237,8 +243,10 @@ func adminPages() map[string]any {
 			},
 		},
 		"bad person": person.PersonPage{
-			PersonDay: person.PersonDay{Inputs: ui.Inputs{Form: wrongIn("edit", "no such text"), Stale: true}, Name: bad},
-			Person:    gone, Self: true, MayManage: true,
+			PersonDay: person.PersonDay{
+				Inputs: ui.Inputs{Form: wrongIn("edit", "no such text"), Stale: true}, Name: bad,
+			},
+			Person: gone, Self: true, MayManage: true,
 			Account: person.PersonAccount{
 				PersonForm: admin.PersonForm{
 					Inputs: ui.Inputs{Form: wrongIn("edit", "")}, Edit: edit,
@@ -274,7 +282,8 @@ func adminPages() map[string]any {
 		"empty report":   admin.ImportJob{Report: &admin.Report{DryRun: true}},
 		"applied":        admin.ImportJob{Report: &admin.Report{Slips: 1}},
 		"slips": admin.Slips{Back: "/x", Address: bad, Certificate: bad, Sheets: []devices.CutSheet[admin.Slip]{
-			{Name: bad, Items: []admin.Slip{{Name: bad, Class: bad, Login: bad}}}, {Items: []admin.Slip{{Name: "Guru"}}},
+			{Name: bad, Items: []admin.Slip{{Name: bad, Class: bad, Login: bad}}},
+			{Items: []admin.Slip{{Name: "Guru"}}},
 		}},
 		"promotion": admin.Promotion{
 			Inputs: ui.Inputs{Form: wrong}, Classes: []admin.AdminGroup{{ID: 1, Name: bad}, {ID: 2}},

@@ -33,21 +33,27 @@ func deskPages() map[string]any {
 	for state, code := range map[string]ui.Code{"requested": ui.Sick, "approved": ui.Excused, "refused": ui.OnDuty, "withdrawn": ui.Late} {
 		note := schoolday.Note{Dates: dates, Code: code, State: state, Text: bad, Session: 2, Acts: acts}
 		notes = append(notes, note)
-		pupils = append(pupils, frontdesk.Pupil{Member: late, Request: &note}, frontdesk.Pupil{Member: late, Excuse: &note})
+		pupils = append(pupils, frontdesk.Pupil{Member: late, Request: &note},
+			frontdesk.Pupil{Member: late, Excuse: &note})
 	}
 	form := ui.LeaveForm{Inputs: inputs, ID: "end-1", Open: true}
 	for _, reason := range []string{"annual_leave", "official_travel", "sent_home", "permit"} {
 		note := schoolday.Note{Dates: dates, Code: ui.Excused, State: "approved", Text: bad, Reason: reason, From: &at}
 		note.MayPrint, note.MayOpenBatch = true, true
 		notes = append(notes, note)
-		pupils = append(pupils, frontdesk.Pupil{Member: late, Leave: []schoolday.Note{note}, MayReturn: true, MaySendHome: true})
+		pupils = append(pupils, frontdesk.Pupil{
+			Member: late, Leave: []schoolday.Note{note}, MayReturn: true, MaySendHome: true,
+		})
 	}
 	permit := notes[len(notes)-1]
 	permit.Until, permit.Acts = &at, []schoolday.NoteAct{{Key: "approve"}, {Key: "withdraw"}}
 	notes[0].End = &schoolday.NoteEnd{LeaveForm: form}
 	batches := []leave.BatchRow{{Note: permit, People: 2}}
-	boxes := []leave.BatchGroup{{BatchBox: leave.BatchBox{Name: bad}, Members: []leave.BatchBox{{Name: bad, Code: ui.Sick}}}}
-	pupils = append(pupils, frontdesk.Pupil{Member: late, IsTruant: true}, frontdesk.Pupil{Member: late, MayArrive: true})
+	boxes := []leave.BatchGroup{
+		{BatchBox: leave.BatchBox{Name: bad}, Members: []leave.BatchBox{{Name: bad, Code: ui.Sick}}},
+	}
+	pupils = append(pupils, frontdesk.Pupil{Member: late, IsTruant: true},
+		frontdesk.Pupil{Member: late, MayArrive: true})
 	list := frontdesk.DeskList{Count: 99, Rows: pupils, Batches: batches}
 	untold := &frontdesk.UntoldRow{Told: frontdesk.Told{Status: "failed"}, Name: bad, Class: bad, OtherDay: at}
 	board := frontdesk.DeskBoard{
@@ -75,14 +81,17 @@ func deskPages() map[string]any {
 	seen := rollcall.Seen{Kind: "skipped", At: at, Group: bad, Subject: bad, Periods: bad}
 	sought := []frontdesk.Sought{{Name: bad, LastTick: seen}, {Name: bad, NotInClass: at}}
 	hours := ui.Inputs{Form: inputs.Form, Values: url.Values{"date": {"2026-11-23"}, "name": {bad}, "moved": {"true"}}}
-	board.Calendar = schoolday.CalendarToday{Off: &schoolday.NamedDayOff{Name: bad}, Lines: []schoolday.CalendarLine{{Name: bad}}}
+	board.Calendar = schoolday.CalendarToday{
+		Off: &schoolday.NamedDayOff{Name: bad}, Lines: []schoolday.CalendarLine{{Name: bad}},
+	}
 	return map[string]any{
 		"places":    admin.Places{Inputs: inputs, Places: []admin.Place{{Name: bad, Radius: 100}, {Name: bad, Points: []string{bad}, Outline: bad}}},
 		"no places": admin.Places{},
 		"doubts":    checkins.Doubts{Lists: []checkins.DoubtList{{Kind: "shared", People: doubts}, {Kind: "new"}, {Kind: "outside"}}},
 		"no doubts": checkins.Doubts{Admin: true},
 		"class": overview.Class{
-			Count: count, Name: bad, Others: []ui.Link{{Name: bad}}, Hours: &schoolday.Hours{}, Open: pupils, Out: pupils,
+			Count: count, Name: bad, Others: []ui.Link{{Name: bad}}, Hours: &schoolday.Hours{}, Open: pupils,
+			Out:    pupils,
 			Called: at, MayCall: true, MayExcuse: true, Batches: batches, InBatch: pupils,
 		},
 		"new batch":      leave.NewBatch{Inputs: inputs, Groups: boxes, OnlyToday: true},
@@ -123,9 +132,10 @@ func deskPages() map[string]any {
 				Answers:   []rollcall.AnswerSource{{Kind: "recorded", Answer: "absent", By: bad}},
 			}},
 			Conflicts: []rollcall.Conflict{{
-				Name: bad, Stored: "sick", KeepHref: "/x", Overruling: "present", RowForm: rollcall.RowForm{Action: "/x"},
-				Other: rollcall.AnswerSource{Kind: "recorded", Answer: "sick", By: bad},
-				Own:   rollcall.AnswerSource{Kind: "recorded", Answer: "present", IsOwn: true},
+				Name: bad, Stored: "sick", KeepHref: "/x", Overruling: "present",
+				RowForm: rollcall.RowForm{Action: "/x"},
+				Other:   rollcall.AnswerSource{Kind: "recorded", Answer: "sick", By: bad},
+				Own:     rollcall.AnswerSource{Kind: "recorded", Answer: "present", IsOwn: true},
 			}},
 		},
 		"class lists":      rollcall.ClassLists{Inputs: inputs, Lists: []sheet.Table{{Name: bad}}, MayPrintAll: true},
@@ -135,7 +145,8 @@ func deskPages() map[string]any {
 		"desk report":      frontdesk.DeskReport{DeskBoard: board},
 		"empty front desk": frontdesk.FrontDesk{Board: frontdesk.DeskBoard{Query: bad}},
 		"inside": frontdesk.Inside{
-			Live: ui.Live{Stale: true}, People: 1, Rooms: []frontdesk.Room{{Name: bad, People: sought}, {}}, Unsure: sought,
+			Live: ui.Live{Stale: true}, People: 1, Rooms: []frontdesk.Room{{Name: bad, People: sought}, {}},
+			Unsure: sought,
 		},
 		"late slip":    person.LateSlip{Inputs: inputs, Member: late, Class: bad, Reason: bad, May: true},
 		"arrival":      person.LateSlip{Member: ui.Member{Name: bad}, Arrives: true, May: true, Missing: &pupils[1]},
@@ -143,10 +154,24 @@ func deskPages() map[string]any {
 		"day": person.PersonPage{Person: ui.Person{Role: "student"}, PersonDay: person.PersonDay{
 			Inputs: inputs, Name: bad, Class: bad, Marks: []ui.Member{late, late}, OtherNotes: notes, Month: month,
 			Happenings: []person.Happening{
-				{Stamp: person.Stamp{At: at, IsOtherDay: true, By: bad, IsAtDesk: true}, Note: &notes[0], IsEdited: true},
-				{CheckIn: &person.DayCheckIn{Kind: "in", IsByHand: true}, End: &person.Stamp{By: bad}, Undo: ui.Undo{Seq: 1}},
-				{Sighting: &person.Sighting{Seen: rollcall.Seen{Group: bad, Subject: bad}, Code: ui.Absent, IsOfLesson: true}},
-				{Correction: &person.Correction{In: person.Override{At: &at}, From: ui.Late, To: ui.Present, Reason: bad}},
+				{
+					Stamp: person.Stamp{At: at, IsOtherDay: true, By: bad, IsAtDesk: true}, Note: &notes[0],
+					IsEdited: true,
+				},
+				{
+					CheckIn: &person.DayCheckIn{Kind: "in", IsByHand: true}, End: &person.Stamp{By: bad},
+					Undo: ui.Undo{Seq: 1},
+				},
+				{
+					Sighting: &person.Sighting{
+						Seen: rollcall.Seen{Group: bad, Subject: bad}, Code: ui.Absent, IsOfLesson: true,
+					},
+				},
+				{
+					Correction: &person.Correction{
+						In: person.Override{At: &at}, From: ui.Late, To: ui.Present, Reason: bad,
+					},
+				},
 			},
 			Fixes: []person.FixForm{
 				{Session: 1, CheckIns: []person.Discard{{Name: bad, Kind: "in", At: at}, {Kind: "out"}}},
@@ -181,7 +206,9 @@ func deskPages() map[string]any {
 			Candidates: []rollcall.Candidate{
 				{Choice: ui.Choice{ID: 1, Name: bad}, Code: "present", Classes: []string{bad}},
 			},
-			Others: []rollcall.Candidate{{Choice: ui.Choice{ID: 2, Name: bad}, IsAwaited: true, Covered: []string{bad}}},
+			Others: []rollcall.Candidate{
+				{Choice: ui.Choice{ID: 2, Name: bad}, IsAwaited: true, Covered: []string{bad}},
+			},
 		},
 		"no duty": ui.ErrorPage{Status: 403, Code: "forbidden.needs_duty"},
 	}
@@ -197,8 +224,12 @@ func recapPages() map[string]any {
 		Notes:   []string{bad}, Signatures: []sheet.Signature{{Name: bad}},
 	}
 	sheets := []reports.Paper{{Table: table, Class: "of-days"}}
-	totals := schoolday.Attendance{Link: ui.Link{Name: bad}, Percent: "97", Totals: []schoolday.Miss{{Code: ui.Present, Days: "3"}}}
-	digest := &schoolday.Digest{SheetSummary: schoolday.SheetSummary{Attendance: totals}, Rows: []schoolday.Attendance{totals}}
+	totals := schoolday.Attendance{
+		Link: ui.Link{Name: bad}, Percent: "97", Totals: []schoolday.Miss{{Code: ui.Present, Days: "3"}},
+	}
+	digest := &schoolday.Digest{
+		SheetSummary: schoolday.SheetSummary{Attendance: totals}, Rows: []schoolday.Attendance{totals},
+	}
 	return map[string]any{
 		"recap": reports.Recap{
 			AsOf: at, View: "days", Views: []ui.Link{{Name: "days"}, {Name: "totals"}, {Name: "report_card"}},
@@ -214,15 +245,20 @@ func recapPages() map[string]any {
 		"report card that lacks days": reports.Recap{
 			View: "report_card", Digest: digest, Earlier: reports.EarlierNotice{Later: bad, Included: bad, Form: "/"},
 		},
-		"complete report card": reports.Recap{View: "report_card", Earlier: reports.EarlierNotice{Included: bad, Form: "/"}},
+		"complete report card": reports.Recap{
+			View: "report_card", Earlier: reports.EarlierNotice{Included: bad, Form: "/"},
+		},
 		"list of recaps": reports.Recap{
-			View: "days", List: []schoolday.SheetSummary{{Attendance: totals}, {Revisions: 1}, {Revisions: 1, Changed: true}},
+			View: "days", List: []schoolday.SheetSummary{
+				{Attendance: totals}, {Revisions: 1}, {Revisions: 1, Changed: true},
+			},
 			Close: reports.Close{Unfinished: true, MaxPeople: 100},
 		},
 		"month's end": reports.MonthEnd{
 			School: reports.SchoolRecap{Attendance: totals, Classes: 2, HasUnknown: true}, Warning: bad,
 			Count: 4, Reviews: 1,
-			Rolls: []reports.OpenThing{{Link: ui.Link{Name: bad, Href: "/"}}}, Gaps: []reports.OpenThing{{Link: totals.Link}},
+			Rolls:  []reports.OpenThing{{Link: ui.Link{Name: bad, Href: "/"}}},
+			Gaps:   []reports.OpenThing{{Link: totals.Link}},
 			Closed: 1, Waiting: 1, Changed: []ui.Link{{Name: bad, Href: "/"}}, NeedsReason: true,
 		},
 		"papers of a month":    reports.MonthPapers{Sheets: sheets, HasDrafts: true},

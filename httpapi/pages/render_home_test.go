@@ -14,7 +14,9 @@ func TestHomeIsWellOnlyIfNoClosedMonthHasChanged(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	f := ui.Frame{Lang: ui.English, User: &ui.User{Name: "Ratna", Role: "admin"}, Pulse: ui.Pulse{Node: "n1", Leader: "n1"}}
+	f := ui.Frame{
+		Lang: ui.English, User: &ui.User{Name: "Ratna", Role: "admin"}, Pulse: ui.Pulse{Node: "n1", Leader: "n1"},
+	}
 	for _, tc := range []struct {
 		changed overview.ChangedMonths
 		isWell  bool

@@ -84,12 +84,19 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	keep("dashboard", f, overview.Dashboard{
 		Live: live, Summary: schoolday.Summary{Count: count}, Classes: cards, Others: cards, Rows: rows,
 	})
-	keep("wall", signedOut, devices.Wall{Live: live, Summary: schoolday.Summary{Count: count}, School: "<Ani>", Classes: cards})
+	keep("wall", signedOut, devices.Wall{
+		Live: live, Summary: schoolday.Summary{Count: count}, School: "<Ani>", Classes: cards,
+	})
 	wanted := []rollcall.UntakenClass{
-		{ID: 1, Link: ui.Link{Name: "<Ani>"}, Leave: rollcall.TeacherLeave{Name: "<Ani>"}, StandInHref: "/", MayTake: true},
+		{
+			ID: 1, Link: ui.Link{Name: "<Ani>"}, Leave: rollcall.TeacherLeave{Name: "<Ani>"}, StandInHref: "/",
+			MayTake: true,
+		},
 		{ID: 2, Link: ui.Link{Name: "<Ani>"}, StandIns: []string{"<Ani>"}, StandInHref: "/", MayRemind: true},
 	}
-	rolls := &schoolday.Rolls{Count: count, Classes: []schoolday.RollMark{{Name: "<Ani>"}, {Name: "Kelas 4", IsTaken: true}}}
+	rolls := &schoolday.Rolls{
+		Count: count, Classes: []schoolday.RollMark{{Name: "<Ani>"}, {Name: "Kelas 4", IsTaken: true}},
+	}
 	keep("dashboard without a gate", f, overview.Dashboard{
 		Live: live, Summary: schoolday.Summary{Count: count, Rolls: rolls}, Classes: cards,
 		Untaken: rollcall.UntakenClasses{Rows: wanted[:1], Folded: wanted[1:]},

@@ -71,16 +71,19 @@ func (s *Site) fileRoutes() []auth.Route {
 var failoverRoutes = map[string][]string{
 	http.MethodGet: {
 		paths.First, paths.CheckIn, paths.History, paths.Me, "/dashboard", "/groups", "/groups/{id}", rollcall.Route,
-		paths.Teaching, lesson.NewRoute, lesson.Route, paths.Day, paths.Desk, paths.Desk + "/inside", paths.Records, paths.Online,
+		paths.Teaching, lesson.NewRoute, lesson.Route, paths.Day, paths.Desk, paths.Desk + "/inside", paths.Records,
+		paths.Online,
 		paths.Doubts, paths.Admin, paths.Cluster, paths.Queue, "/assets/{name}",
 		schoolday.NewMeetingRoute, schoolday.MeetingRoute, schoolday.MeetingsRoute,
 		auth.KioskPath, auth.KioskPath + "/state", auth.GatePath, auth.GatePath + "/state",
 		auth.DisplayPath, auth.DisplayPath + "/state",
 	},
 	http.MethodPost: {
-		paths.CheckIn, auth.KioskPath + "/cards", rollcall.Route, lesson.NewRoute, lesson.Route, lesson.Route + "/delete",
+		paths.CheckIn, auth.KioskPath + "/cards", rollcall.Route, lesson.NewRoute, lesson.Route,
+		lesson.Route + "/delete",
 		"/groups/{id}/arrivals", "/people/{id}/check-in", "/people/{id}/notes", "/people/{id}/sent-home",
-		"/people/{id}/messages", "/notes/{id}", "/sign-out", schoolday.NewMeetingRoute, schoolday.MeetingRoute, schoolday.MeetingRoute + "/delete",
+		"/people/{id}/messages", "/notes/{id}", "/sign-out", schoolday.NewMeetingRoute, schoolday.MeetingRoute,
+		schoolday.MeetingRoute + "/delete",
 	},
 }
 

@@ -86,8 +86,9 @@ func ofOutcomes(s *source) map[string]values {
 		"undo.heading.*": s.from(rules, "actNames"),
 		"undo.reverts.*": s.from("school/undo", "What"),
 
-		"did.*":     direct.and(s.among(pages, indirect), s.among(rules, reviews), requests, notes),
-		"problem.*": s.among(pages, problems).and(s.among("ui", "own_server"), s.among(rules, "duplicate"), refusals(s)),
+		"did.*": direct.and(s.among(pages, indirect), s.among(rules, reviews), requests, notes),
+		"problem.*": s.among(pages, problems).and(s.among("ui", "own_server"), s.among(rules, "duplicate"),
+			refusals(s)),
 	}
 }
 

@@ -12,7 +12,9 @@ import (
 // accessRoutes returns the page that shows how the school is reached over the network. It links to the forms that
 // change that.
 func (s *Pages) accessRoutes() []auth.Route {
-	return []auth.Route{page.Get(paths.Access, access.Admins, page.New(s.Site, "admin", s.readAccess).Show).AboutMachine()}
+	return []auth.Route{
+		page.Get(paths.Access, access.Admins, page.New(s.Site, "admin", s.readAccess).Show).AboutMachine(),
+	}
 }
 
 // readAccess reads the school's domain and certificate, and how people reach the school from home.

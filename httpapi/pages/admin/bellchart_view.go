@@ -47,7 +47,11 @@ func NewBellChart(rows []BellRow) BellChart {
 
 	first, last := slices.MinFunc(bells, time.Time.Compare), slices.MaxFunc(bells, time.Time.Compare)
 	// Round the first bell down and the last bell up to a whole hour.
-	return BellChart{rows, schoolday.Extent{Start: first.Truncate(time.Hour), End: last.Add(time.Hour - time.Minute).Truncate(time.Hour)}}
+	return BellChart{
+		rows, schoolday.Extent{
+			Start: first.Truncate(time.Hour), End: last.Add(time.Hour - time.Minute).Truncate(time.Hour),
+		},
+	}
 }
 
 // maxBellTicks is the number of labels that fit on the axis on a phone.

@@ -37,7 +37,8 @@ func (s *Pages) calendarRoutes() []auth.Route {
 		page.Get(paths.CalendarImport, access.Admins, file.Show),
 		page.Get(paths.Calendar+"/national", access.Admins, page.New(s.Site, "admin", readNationalHolidays).Show),
 		page.Upload(paths.Calendar+"/preview", maxCalendarUpload, file.Upload(s.previewCalendar)),
-		page.Upload(paths.CalendarImport, calendar.MaxBytes, picked.Form(schoolday.AskingAboutPast(paths.CalendarImport, importCalendar))),
+		page.Upload(paths.CalendarImport, calendar.MaxBytes,
+			picked.Form(schoolday.AskingAboutPast(paths.CalendarImport, importCalendar))),
 	}
 }
 
@@ -226,7 +227,8 @@ func saveSpecialDay(r *page.Request, in *page.Form, d *Calendar) (page.Next, err
 	if err != nil {
 		return schoolday.AskIfLonger(&d.Longer, err)
 	}
-	return page.Done(paths.Time, "calendar_saved", "month", monthParam(saved.First)).Naming(schoolday.DetailsOfSpecialDay(saved)), nil
+	return page.Done(paths.Time, "calendar_saved", "month", monthParam(saved.First)).
+		Naming(schoolday.DetailsOfSpecialDay(saved)), nil
 }
 
 // sentEnds returns the form's end time for each weekday in the API's format, or nil for an empty field. It passes on

@@ -113,7 +113,8 @@ func readPreview(r *page.Request, d *CalendarPreview, c calendar.Calendar) error
 		}
 		for _, e := range slices.Concat(c.Entries, others) {
 			row := Holiday{
-				Name: input.Shorten(e.Name, attendance.MaxName), Dates: schoolday.DatesView(e.Dates), Sheet: e.Sheet, Line: e.Line,
+				Name: input.Shorten(e.Name, attendance.MaxName), Dates: schoolday.DatesView(e.Dates), Sheet: e.Sheet,
+				Line: e.Line,
 			}
 			switch {
 			case e.Flaw.Code != "":

@@ -96,7 +96,8 @@ func (s *Pages) checklistRoutes() []auth.Route {
 	return []auth.Route{
 		page.Get(paths.Checklist, access.Admins, p.Show),
 		page.Post(paths.Checklist, access.Admins, p.Form(s.setAside[Checklists](paths.Checklist))),
-		page.Post(paths.Checklist+"/gate", access.Admins, p.Form(setSwitch[Checklists](settings.Gate, paths.Checklist))),
+		page.Post(paths.Checklist+"/gate", access.Admins,
+			p.Form(setSwitch[Checklists](settings.Gate, paths.Checklist))),
 		page.Post(paths.Checklist+"/staff", access.Admins,
 			p.Form(setSwitch[Checklists](settings.StaffAttendance, paths.Checklist))),
 	}

@@ -40,7 +40,9 @@ func readClassTable(
 	}
 
 	lacksCards := false
-	t = ClassTable{Key: in.Form.Key, HasGate: settings.Gate.IsOn(tx.ReadTx), Links: devices.LackingOf(paths.AllLinks, unlinked)}
+	t = ClassTable{
+		Key: in.Form.Key, HasGate: settings.Gate.IsOn(tx.ReadTx), Links: devices.LackingOf(paths.AllLinks, unlinked),
+	}
 	for _, class := range groups {
 		if class.Kind != attendance.Class {
 			continue
@@ -154,5 +156,6 @@ func saveHeads(r *page.Request, in *page.Form, _ *GroupList) (page.Next, error) 
 		return nil, err
 	}
 	err := checklist.ConfirmHomerooms(r.Context(), r.Caller)
-	return page.Done(paths.Groups, "heads_saved", family.FormerParam, page.RangesOf(former).String()).Naming(changed), err
+	return page.Done(paths.Groups, "heads_saved", family.FormerParam, page.RangesOf(former).String()).
+		Naming(changed), err
 }

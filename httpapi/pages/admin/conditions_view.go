@@ -20,7 +20,9 @@ func Listed(parts ...string) string { return ui.JoinFilled(parts, ", ") }
 // DevicesCondition returns the status line of the Devices page: the first problem of an attendance machine, such as a
 // fingerprint reader, or else the number of devices. devices lists the devices that are not revoked, including the
 // machines. isPartial is true if a server does not answer, to which a device may be connected.
-func DevicesCondition(lang ui.Lang, tokens []devices.Token, machines devices.Machines, isPartial bool, now time.Time) ui.Condition {
+func DevicesCondition(
+	lang ui.Lang, tokens []devices.Token, machines devices.Machines, isPartial bool, now time.Time,
+) ui.Condition {
 	for _, m := range machines.Known {
 		switch {
 		case m.HasMoved:

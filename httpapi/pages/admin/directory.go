@@ -132,7 +132,8 @@ func classChoices(tx *access.Scope, chosen string) (all []ui.Choice, _ error) {
 func readPersonRow(tx *access.Scope, u attendance.User, lacks people.Lacks) (PersonRow, error) {
 	u = u.WithoutPlaceholders()
 	row := PersonRow{
-		Person: page.PersonView(schoolday.LabelledIfNumberless(tx, u)), Number: cmp.Or(u.NIS, u.NISN, u.NIP, u.SignInName()),
+		Person:  page.PersonView(schoolday.LabelledIfNumberless(tx, u)),
+		Number:  cmp.Or(u.NIS, u.NISN, u.NIP, u.SignInName()),
 		NoClass: lacks.Has(u.ID, people.NoClass), NoPhone: lacks.Has(u.ID, people.NoPhone),
 		NoCard: lacks.Has(u.ID, people.NoCard),
 	}

@@ -143,7 +143,9 @@ func readSecondPrincipals(tx *access.Scope, d *Duties) error {
 		return err
 	}
 	for _, duty := range all {
-		d.Principals = append(d.Principals, rollcall.Duty{Dates: schoolday.DatesView(duty.Dates), ID: duty.ID, Name: duty.Holder.Name})
+		d.Principals = append(d.Principals, rollcall.Duty{
+			Dates: schoolday.DatesView(duty.Dates), ID: duty.ID, Name: duty.Holder.Name,
+		})
 	}
 	return nil
 }

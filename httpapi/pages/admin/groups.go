@@ -37,8 +37,10 @@ func (s *Pages) groupRoutes() []auth.Route {
 		page.Post(paths.Groups+"/heads", access.Admins, list.Form(saveHeads)), // It precedes {id}, which would match.
 		page.Get(paths.Groups+"/{id}", access.Admins, p.Show),
 		page.Post(paths.Groups+"/{id}", access.Admins, p.Form(editGroup)),
-		page.Post(paths.Groups+"/{id}/join", access.Admins, p.Form(schoolday.AskingAboutPast(paths.Groups+"/{id}", joinGroup))),
-		page.Post(paths.Groups+"/{id}/leave", access.Admins, p.Form(schoolday.AskingAboutPast(paths.Groups+"/{id}", leaveGroup))),
+		page.Post(paths.Groups+"/{id}/join", access.Admins,
+			p.Form(schoolday.AskingAboutPast(paths.Groups+"/{id}", joinGroup))),
+		page.Post(paths.Groups+"/{id}/leave", access.Admins,
+			p.Form(schoolday.AskingAboutPast(paths.Groups+"/{id}", leaveGroup))),
 		page.Post(paths.Groups+"/{id}/delete", access.Admins, p.Form(deleteGroup)),
 	}
 }
@@ -464,7 +466,9 @@ func matchPeople(tx *access.Scope, picked []uint64, lines []string) (m matches, 
 			if err != nil {
 				return m, err
 			}
-			match.People = append(match.People, Matched{Person: page.PersonView(schoolday.LabelledIfNumberless(tx, u)), Class: class})
+			match.People = append(match.People, Matched{
+				Person: page.PersonView(schoolday.LabelledIfNumberless(tx, u)), Class: class,
+			})
 		}
 		m.unclear = append(m.unclear, match)
 		if len(found) == 0 {

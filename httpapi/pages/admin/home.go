@@ -69,7 +69,8 @@ func (s *Pages) readAdminHome(r *page.Request, d *AdminHome) error {
 			return err
 		}
 		return errors.Join(
-			s.readToReview(tx, d), s.readPreparation(tx, d), s.readSchoolToday(tx, d), s.DeskPages.ReadOwnContactStatuses(tx, t),
+			s.readToReview(tx, d), s.readPreparation(tx, d), s.readSchoolToday(tx, d),
+			s.DeskPages.ReadOwnContactStatuses(tx, t),
 			s.readOffers(tx, d), askAboutCheckIns(tx, d), s.readTrialOffer(tx, d),
 			s.OverviewPages.ReadChangedMonths(r, tx, &d.Changed), readEarlierLeavers(tx, d),
 		)

@@ -38,7 +38,8 @@ func (s *Pages) importRoutes() []auth.Route {
 		page.Upload(paths.Import, maxUpload, p.Upload(s.startImport)),
 		page.Get(paths.Imports+"{job}", access.Admins, job.Show),
 		page.Post(paths.Imports+"{job}", access.Admins, job.Form(s.confirmImport)),
-		page.Get(paths.Imports+"{job}/slips", access.Admins, page.New(s.Site, "admin", s.readSlips, page.WithParts()...).Show),
+		page.Get(paths.Imports+"{job}/slips", access.Admins,
+			page.New(s.Site, "admin", s.readSlips, page.WithParts()...).Show),
 	}
 }
 
@@ -236,7 +237,9 @@ func importTemplate(r *page.Request) (page.Attachment, error) {
 	if err != nil {
 		return page.Attachment{}, err
 	}
-	return page.Attachment{Name: name, MediaType: web.MediaXLSX, Size: int64(len(file)), Content: bytes.NewReader(file)}, nil
+	return page.Attachment{
+		Name: name, MediaType: web.MediaXLSX, Size: int64(len(file)), Content: bytes.NewReader(file),
+	}, nil
 }
 
 // uiReport returns the report of an import or of its dry run: the totals, the changed and refused rows, the warnings,

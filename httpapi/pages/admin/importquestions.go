@@ -77,13 +77,16 @@ func uiImportQuestions(r roster.Result, lists *page.LongLists) (out ImportQuesti
 			answered = append(answered, uiImportQuestion(q))
 		}
 	}
-	out.Rows, out.Rest = page.Shorten(lists, "matches", append(open, answered...), func(q ImportQuestion) page.ListEntry {
-		stored := q.People[0]
-		if stored.Name == q.Line.Name {
-			stored.Name = ""
-		}
-		return page.ListEntry{Class: page.ChangeOf(stored.Class, q.Line.Class), Name: page.ChangeOf(stored.Name, q.Line.Name)}
-	})
+	out.Rows, out.Rest = page.Shorten(lists, "matches", append(open, answered...),
+		func(q ImportQuestion) page.ListEntry {
+			stored := q.People[0]
+			if stored.Name == q.Line.Name {
+				stored.Name = ""
+			}
+			return page.ListEntry{
+				Class: page.ChangeOf(stored.Class, q.Line.Class), Name: page.ChangeOf(stored.Name, q.Line.Name),
+			}
+		})
 	return out
 }
 

@@ -47,7 +47,8 @@ func readEarlierLeavers(tx *access.Scope, d *AdminHome) error {
 
 // settleLeavers ends the accounts of the earlier leavers, except those who are ticked as staying.
 func settleLeavers(r *page.Request, in *page.Form, d *AdminHome) (page.Next, error) {
-	return page.Submit(r, in, d, paths.Admin, bulk.Task{Kind: bulk.SettleLeavers, Users: in.PickedIDs()}, leaversSettled)
+	return page.Submit(r, in, d, paths.Admin, bulk.Task{Kind: bulk.SettleLeavers, Users: in.PickedIDs()},
+		leaversSettled)
 }
 
 // leaversSettled returns the response when the task of settleLeavers has ended.

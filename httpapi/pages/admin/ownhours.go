@@ -30,7 +30,8 @@ func (s *Pages) hoursRoutes() []auth.Route {
 	own := page.New(s.Site, "admin", readOwnHours, "group_id", "user_id")
 	return []auth.Route{
 		page.Get(paths.OwnHours, access.Admins, own.Show),
-		page.Post(paths.OwnHours, access.Admins, own.Form(schoolday.AskingAboutPast(paths.Time, schoolday.MovingCutOff(changeOwnHours)))),
+		page.Post(paths.OwnHours, access.Admins,
+			own.Form(schoolday.AskingAboutPast(paths.Time, schoolday.MovingCutOff(changeOwnHours)))),
 	}
 }
 

@@ -144,7 +144,8 @@ func partlyAdmitted(key string, a people.Admission, got people.Admitted, p *prob
 	d.Form.Key = key
 	d.Values.Del(namesakeField) // A retry would find the new pupil as her own namesake.
 	d.Partly = &PartlyAdded{
-		Person: page.PersonView(got.User), Group: got.Group.Name, InGroup: got.InGroup, Phone: a.Guardian.Phone.Display(),
+		Person: page.PersonView(got.User), Group: got.Group.Name, InGroup: got.InGroup,
+		Phone:        a.Guardian.Phone.Display(),
 		IsDepartment: a.Department != 0, IsUnsure: p.Code == problem.CodeUnknownOutcome,
 	}
 	if p.IsRefusal() { // The other texts state that nothing was changed.

@@ -34,8 +34,10 @@ func (s *Pages) promotionRoutes() []auth.Route {
 	return []auth.Route{
 		page.Get(paths.Promotion, access.Admins, page.ShowAfter(p, yearChanged)),
 		page.Post(paths.Promotion, access.Admins, p.Form(schoolday.AskingAboutPast(paths.Promotion, promote))),
-		page.Post(paths.Promotion+"/undo", access.Admins, p.Form(schoolday.AskingAboutPast(paths.Promotion, undoPromotion))),
-		page.Post(paths.Promotion+"/strays", access.Admins, p.Form(schoolday.AskingAboutPast(paths.Promotion, settleStrays))),
+		page.Post(paths.Promotion+"/undo", access.Admins,
+			p.Form(schoolday.AskingAboutPast(paths.Promotion, undoPromotion))),
+		page.Post(paths.Promotion+"/strays", access.Admins,
+			p.Form(schoolday.AskingAboutPast(paths.Promotion, settleStrays))),
 	}
 }
 
@@ -160,7 +162,8 @@ func promote(r *page.Request, in *page.Form, d *Promotion) (page.Next, error) {
 	// the promotion changes past days, schoolday.AskingAboutPast shows a confirmation page that sends them again.
 	kept := &page.Form{Values: maps.Clone(in.Values), Key: in.Key}
 	kept.Values.Set("who", d.Who)
-	return page.Submit(r, kept, d, paths.Promotion, bulk.Task{Kind: bulk.Promote, Key: in.Key, Promotions: all}, yearChanged)
+	return page.Submit(r, kept, d, paths.Promotion, bulk.Task{Kind: bulk.Promote, Key: in.Key, Promotions: all},
+		yearChanged)
 }
 
 // keepPromotionForm copies the values of the form to the page, and returns the target of each class. The field "to.12"

@@ -24,8 +24,10 @@ func (s *Pages) scheduleRoutes() []auth.Route {
 	p := page.New(s.Site, "admin", readSchedule)
 	return []auth.Route{
 		page.Get(paths.Schedule, access.Admins, p.Show),
-		page.Post(paths.Schedule, access.Admins, p.Form(schoolday.AskingAboutPast(paths.Schedule, schoolday.MovingCutOff(setWeek)))),
-		page.Post(paths.Schedule+"/{id}/delete", access.Admins, p.Form(schoolday.AskingAboutPast(paths.Schedule, deleteVersion))),
+		page.Post(paths.Schedule, access.Admins,
+			p.Form(schoolday.AskingAboutPast(paths.Schedule, schoolday.MovingCutOff(setWeek)))),
+		page.Post(paths.Schedule+"/{id}/delete", access.Admins,
+			p.Form(schoolday.AskingAboutPast(paths.Schedule, deleteVersion))),
 	}
 }
 
@@ -147,7 +149,9 @@ func spansOf(v attendance.Version) (spans []Weekdays) {
 		case i > 0 && slices.Equal(sessions, v.Week[i-1]) && v.Breaks[i] == v.Breaks[i-1]:
 			spans[len(spans)-1].Last = i
 		default:
-			spans = append(spans, Weekdays{First: i, Last: i, Hours: schoolday.HoursView(sessions), Break: uiBreak(v.Breaks[i])})
+			spans = append(spans, Weekdays{
+				First: i, Last: i, Hours: schoolday.HoursView(sessions), Break: uiBreak(v.Breaks[i]),
+			})
 		}
 	}
 	return spans

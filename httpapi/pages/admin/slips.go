@@ -74,7 +74,8 @@ func (s *Pages) FillSlips(r *page.Request, d *Slips, classes ...[]Slip) error {
 		if err := page.DrawCodes(slips, code); err != nil {
 			return err
 		}
-		d.Sheets = append(d.Sheets, devices.SheetsOf(attendance.Group{Name: slips[0].Class}, slips, family.SlipsPerSheet)...)
+		d.Sheets = append(d.Sheets,
+			devices.SheetsOf(attendance.Group{Name: slips[0].Class}, slips, family.SlipsPerSheet)...)
 	}
 	return nil
 }

@@ -21,7 +21,8 @@ import (
 // contains one day's results (Marks), one for each session.
 
 func (s *Pages) historyRoutes() []auth.Route {
-	p, self := page.New(s.Site, "history", readHistory, "cursor", "date", page.LeaveParam), access.SignedIn.About(access.Self)
+	p := page.New(s.Site, "history", readHistory, "cursor", "date", page.LeaveParam)
+	self := access.SignedIn.About(access.Self)
 	sick, staff := page.New(s.Site, "history", readSickReport), access.Staff.About(access.Self)
 	return []auth.Route{
 		page.Get(paths.History, self, p.Show).FromHome(),
@@ -78,7 +79,8 @@ func readOwnMonth(tx *access.Scope, day attendance.Day, d *History) error {
 		return err
 	}
 	link := func(day attendance.Day) string { return page.URL(paths.History, "date", day.String()) }
-	if d.Month, err = schoolday.ReadMonth(tx, user, day, link, false); err != nil || tx.Viewer.Role != attendance.Student {
+	if d.Month, err = schoolday.ReadMonth(tx, user, day, link, false); err != nil ||
+		tx.Viewer.Role != attendance.Student {
 		return err
 	}
 	if d.Semester, err = schoolday.ReadSemesterTotals(tx, user, day); err != nil {

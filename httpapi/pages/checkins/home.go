@@ -32,7 +32,8 @@ func (s *Pages) homeRoutes() []auth.Route {
 		page.Get(paths.CheckIn, self, s.ShowHome).FromHome(),
 		page.Post(paths.CheckIn, self, result.Form(s.checkIn)).ForCheckIn().FromHome(),
 		page.Part("/today", self, page.New(s.Site, "", readLatestToday).Part("today")).FromHome(),
-		page.Part(paths.CheckIn+"/nodes", access.Browsers, page.New(s.Site, "", s.readNodeChoice).Part("nodechoice")).AboutMachine(),
+		page.Part(paths.CheckIn+"/nodes", access.Browsers, page.New(s.Site, "", s.readNodeChoice).Part("nodechoice")).
+			AboutMachine(),
 		page.Part("/pulse", access.Browsers, s.pulsePart).FromAnywhere(),
 	}
 }
@@ -309,8 +310,8 @@ func sameDay(a, b Row) bool {
 	return a.At.Year() == b.At.Year() && a.At.YearDay() == b.At.YearDay()
 }
 
-// SendOffline sends the check-in page that a phone caches for use without a connection. It is the same for all users, and
-// contains no personal data.
+// SendOffline sends the check-in page that a phone caches for use without a connection. It is the same for all users,
+// and contains no personal data.
 func (s *Pages) SendOffline(r *auth.Request) error {
 	d := Home{Taps: tapsFor(""), HasAuthority: s.Address.Served().OffersAuthority() && !r.IsOutside}
 	return s.SendShell(r, "offline", d)

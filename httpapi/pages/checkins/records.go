@@ -28,7 +28,8 @@ func (s *Pages) recordRoutes() []auth.Route {
 	return []auth.Route{
 		page.Get(paths.Records, lists, p.Show).FromHome(),
 		page.Part(paths.Records+"/rows", lists, rows.Part("recordrows")).FromHome(),
-		page.Part(paths.Records+"/totals", lists, page.New(s.Site, "", s.readRecordTotals).Part("recordtotals")).FromHome(),
+		page.Part(paths.Records+"/totals", lists, page.New(s.Site, "", s.readRecordTotals).Part("recordtotals")).
+			FromHome(),
 	}
 }
 
@@ -114,7 +115,9 @@ func recordDownloads(l register.List, filter []string) ui.Downloads {
 func mayReadCoordinates(tx, view *access.Scope) bool { return view.AllPupils() == tx.AllPupils() }
 
 // checkInsOf returns a page of a list. Only administrators see duplicates.
-func (s *Pages) checkInsOf(r *page.Request, view *access.Scope, l register.List) ([]register.Attempt, store.Cursor, error) {
+func (s *Pages) checkInsOf(
+	r *page.Request, view *access.Scope, l register.List,
+) ([]register.Attempt, store.Cursor, error) {
 	if r.Kind() == access.Admin {
 		return s.Feed.Page(view, l)
 	}

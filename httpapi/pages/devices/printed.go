@@ -87,7 +87,8 @@ func FillCards(r *page.Request, sel people.Selection, d *PrintedCards) error {
 		return err
 	}
 
-	same = append(same, page.PartParam, r.Params.Text(page.PartParam), page.DivisionParam, r.Params.Text(page.DivisionParam))
+	same = append(same, page.PartParam, r.Params.Text(page.PartParam), page.DivisionParam,
+		r.Params.Text(page.DivisionParam))
 	// Link to the same cards without and with the class, and then draw the cards.
 	d.Plain, d.Classed = page.URL(d.Path, same...), page.URL(d.Path, append(same, "class", "true")...)
 	for _, g := range groups {

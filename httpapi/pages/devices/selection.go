@@ -102,8 +102,8 @@ func PrintoutOf(
 	return p, nil
 }
 
-// ChooseGroups splits a long printout into parts of at most page.MaxPerPart people, and returns the groups in the chosen
-// part. A group that exceeds one part continues in the next.
+// ChooseGroups splits a long printout into parts of at most page.MaxPerPart people, and returns the groups in the
+// chosen part. A group that exceeds one part continues in the next.
 func ChooseGroups(
 	choice page.PartChoice, groups []people.Coming, path string, params ...string,
 ) ([]people.Coming, ui.PrintParts) {

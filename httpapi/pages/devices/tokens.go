@@ -105,8 +105,8 @@ func readTokenForm(tx *access.Scope, lang ui.Lang, d *Tokens) error {
 	return nil
 }
 
-// TokenView returns a device without the names of its owner and its groups. heard contains the time of each device's last
-// request.
+// TokenView returns a device without the names of its owner and its groups. heard contains the time of each device's
+// last request.
 func TokenView(tx *access.Scope, t attendance.Token, heard activity.Heard) Token {
 	zone := page.Zone(tx.Params().Zone)
 	row := Token{

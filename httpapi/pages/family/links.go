@@ -28,7 +28,8 @@ import (
 const SlipsPerSheet = 8
 
 func (s *Pages) linkRoutes() []auth.Route {
-	p, class := page.New(s.Site, "class", s.readLinks, page.WithParts("user_id")...), access.Staff.About(access.OneGroup)
+	p := page.New(s.Site, "class", s.readLinks, page.WithParts("user_id")...)
+	class := access.Staff.About(access.OneGroup)
 	all := page.New(s.Site, "admin", s.readLinks, page.WithParts()...)
 	return []auth.Route{
 		page.Get(paths.AllLinks, access.Admins, page.ShowAfter(all, linksPrepared)),
@@ -235,7 +236,8 @@ func unlockLink(r *page.Request, in *page.Form, _ *GuardianLinks) (page.Next, er
 		return nil, err
 	}
 	key := in.KeyFor(fmt.Sprint("unlock.", pupil))
-	return page.Done(paths.Links, "link_unlocked").Naming(page.Details{User: pupil}), link.Unlock(r.Context(), r.Caller, key, pupil)
+	return page.Done(paths.Links, "link_unlocked").Naming(page.Details{User: pupil}), link.Unlock(r.Context(), r.Caller,
+		key, pupil)
 }
 
 // replaceLink replaces the link of the pupil in the query, and shows the new slip.

@@ -72,7 +72,8 @@ func (x replacer) replace(r *page.Request, in *page.Form, _ *ReplaceAll) (page.N
 	if err != nil {
 		return nil, err
 	}
-	return page.Done(x.print, "all_replaced", page.OnlyParam, page.RangesOf(users).String()).Naming(page.Details{Group: group}), nil
+	return page.Done(x.print, "all_replaced", page.OnlyParam, page.RangesOf(users).String()).
+		Naming(page.Details{Group: group}), nil
 }
 
 // offersFor returns suggestions to replace the guardian links and printed cards of some classes. It omits classes that

@@ -60,7 +60,9 @@ func familyRequest(tx *access.Scope, r link.Request) (shown FamilyRequest, err e
 		return shown, err
 	}
 	if ok && (r.Waits() || r.State == attendance.Approved) {
-		shown.Withdraws = &schoolday.NoteDays{Dates: schoolday.DatesView(coming.Dates), Runs: schoolday.RunsView(coming)}
+		shown.Withdraws = &schoolday.NoteDays{
+			Dates: schoolday.DatesView(coming.Dates), Runs: schoolday.RunsView(coming),
+		}
 	}
 	return shown, nil
 }

@@ -55,7 +55,8 @@ func (t *contactStatuses) Keep(tx *access.Scope, all notices.ContactStatuses) (e
 	}
 	for i, status := range all {
 		t.all[i].Pupil = tx.NameInClass(status.UserID, status.Pupil)
-		if t.days[pupilDay{status.UserID, status.Day}], err = schoolday.OpenDayOf(tx, status.UserID, status.Day); err != nil {
+		if t.days[pupilDay{status.UserID, status.Day}], err = schoolday.OpenDayOf(tx, status.UserID,
+			status.Day); err != nil {
 			return err
 		}
 		if !status.DoubtsNumber() {
@@ -138,8 +139,8 @@ func (t *contactStatuses) told(status notices.ContactStatus) Told {
 // maxUntoldNames bounds the names in the summary of the open items.
 const maxUntoldNames = 3
 
-// Untold returns the summary of the open items, with at most checkins.maxRows rows. The latest days come first, and within a day
-// the pupils without a guardian's number come last. back is the path of the page that shows the rows.
+// Untold returns the summary of the open items, with at most checkins.maxRows rows. The latest days come first, and
+// within a day the pupils without a guardian's number come last. back is the path of the page that shows the rows.
 func (t *contactStatuses) Untold(maxRows int, back string) (u Untold) {
 	open := t.all.Open()
 	names.Sort(open, func(status notices.ContactStatus) string { return status.Pupil })

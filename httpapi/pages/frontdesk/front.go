@@ -30,7 +30,8 @@ func (s *Pages) deskRoutes() []auth.Route {
 	report := page.New(s.Site, "desk", s.readDeskReport, "print", ui.ExpandField)
 	return []auth.Route{
 		page.Get(paths.Desk, access.FrontDesk, p.Show).FromHome(),
-		page.Part(paths.Desk+"/board", access.FrontDesk, page.New(s.Site, "", s.readDeskBoard, "q").Part("deskboard")).FromHome(),
+		page.Part(paths.Desk+"/board", access.FrontDesk, page.New(s.Site, "", s.readDeskBoard, "q").Part("deskboard")).
+			FromHome(),
 		page.Get(deskReportPath, access.FrontDesk, report.Show).FromHome(),
 		page.Get(paths.Desk+"/inside", access.FrontDesk, inside.Show).FromHome(),
 		page.Part(paths.Desk+"/inside/list", access.FrontDesk, inside.Part("rooms")).FromHome(),
@@ -226,7 +227,9 @@ func (s *Pages) readInside(r *page.Request, d *Inside) error {
 				}
 				missedAt := page.Zone(tx.Params().Zone).Local(m.Lessons.Flag(m.Mark).NotInClassAt)
 				name := tx.NameInClass(m.ID, m.Name)
-				person := Sought{Name: name, Class: room.Name, LastTick: rollcall.SeenView(tx, seen), NotInClass: missedAt}
+				person := Sought{
+					Name: name, Class: room.Name, LastTick: rollcall.SeenView(tx, seen), NotInClass: missedAt,
+				}
 				person.Remote = schoolday.RemoteView(tx, m.RemoteCheckIn(b.queued[m.ID]))
 				person.Exit = ExitView(tx, where.Exit)
 				switch {

@@ -146,7 +146,9 @@ func (s *Pages) readNotices(r *page.Request, d *Notices) error {
 	d.Untold = statuses.Untold(math.MaxInt, paths.Notices)
 	describeUntold := func(x UntoldRow) page.ListEntry { return page.ListEntry{Class: x.Class, Name: x.Name} }
 	d.Untold.Rows, d.MoreUntold = page.ShortenQueue(d.Untold.Rows, describeUntold)
-	d.Rows, d.More = page.Shorten(lists, "others", d.Rows, func(n NoticeRow) page.ListEntry { return page.ListEntry{Class: n.Class, Name: n.Name} })
+	d.Rows, d.More = page.Shorten(lists, "others", d.Rows, func(n NoticeRow) page.ListEntry {
+		return page.ListEntry{Class: n.Class, Name: n.Name}
+	})
 	d.ExpiredIDs, d.ExpiredItems = expiredOf(statuses.all.Open())
 	return err
 }

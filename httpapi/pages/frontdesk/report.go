@@ -42,7 +42,9 @@ func (s *Pages) readDeskReport(r *page.Request, d *DeskReport) error {
 		{"early", &d.EarlyList}, {"late", &d.LateList}, {"absent", &d.AbsentList}, {"leave", &d.LeaveList},
 		{"notes", &d.NotesList}, {"others", &d.OtherList}, {"teachers", &d.TeacherList}, {"not_yet", &d.NotYetList},
 	} {
-		list.Rows, list.Rest = page.Shorten(lists, list.id, list.Rows, func(p Pupil) page.ListEntry { return deskEntry(p, lang) })
+		list.Rows, list.Rest = page.Shorten(lists, list.id, list.Rows, func(p Pupil) page.ListEntry {
+			return deskEntry(p, lang)
+		})
 	}
 	d.Gaps, d.MoreGaps = page.Shorten(lists, "gaps", d.Gaps, gapEntry(lang))
 	return nil

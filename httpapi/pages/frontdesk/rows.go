@@ -188,7 +188,8 @@ func (s *Pages) checkInByHand(r *page.Request, in *page.Form, _ *page.NoView) (p
 	if err != nil {
 		return nil, err
 	}
-	return schoolday.AfterButton(back, what).Naming(page.Details{User: user, At: attendance.MillisOf(r.Began)}).Undoable(in.Key), nil
+	return schoolday.AfterButton(back, what).Naming(page.Details{User: user, At: attendance.MillisOf(r.Began)}).
+		Undoable(in.Key), nil
 }
 
 // refuseOtherDay refuses a check-in from a page that shows another day, as a page does that was left open overnight.

@@ -76,8 +76,8 @@ func ReadUnknownCard(
 	return row, tap.Badge, nil
 }
 
-// BadgeView returns a PIN in full, and of a card only the last four characters. They are enough to tell cards apart, but
-// not to check in.
+// BadgeView returns a PIN in full, and of a card only the last four characters. They are enough to tell cards apart,
+// but not to check in.
 func BadgeView(id attendance.Identifier) Badge {
 	b := Badge{Kind: id.Kind.String(), Digits: id.Value}
 	if id.Kind != attendance.MachinePIN {

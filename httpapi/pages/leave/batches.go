@@ -43,7 +43,8 @@ func (s *Pages) batchRoutes() []auth.Route {
 	group := access.Staff.About(access.OneGroup)
 	return []auth.Route{
 		page.Get(paths.ClassBatch, group, ofClass.Show).FromHome(),
-		page.Post(paths.ClassBatch, person, ofClass.Form(schoolday.AskingAboutPast(paths.ClassBatch, addBatch))).FromHome(),
+		page.Post(paths.ClassBatch, person, ofClass.Form(schoolday.AskingAboutPast(paths.ClassBatch, addBatch))).
+			FromHome(),
 		page.Post(paths.ClassBatch+"/choose", group, ofClass.Form(chooseOthers(ofAll))).FromHome(),
 		page.Get(paths.Batches, access.Staff.About(access.People), ofAll.Show).FromHome(),
 		page.Post(paths.Batches, person, ofAll.Form(schoolday.AskingAboutPast(paths.Batches, addBatch))).FromHome(),

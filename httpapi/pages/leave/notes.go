@@ -90,7 +90,9 @@ func isOfPresent(tx *access.Scope, user uint64, at attendance.Millis) (bool, err
 }
 
 // NotesView returns a person's notes that have a day of a period or wait for a decision, the latest first.
-func NotesView(tx *access.Scope, user uint64, days attendance.DayRange, back string) (notes []schoolday.Note, err error) {
+func NotesView(
+	tx *access.Scope, user uint64, days attendance.DayRange, back string,
+) (notes []schoolday.Note, err error) {
 	all, err := tx.FactsAbout(user, attendance.Always())
 	if err != nil {
 		return nil, err

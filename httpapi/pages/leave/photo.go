@@ -170,7 +170,8 @@ func (s *Pages) addPhoto[T any](r *page.Request, in *page.Form, _ *T) (page.Next
 	}
 
 	then := page.Done(photoPathFor(r.Principal(), id), "photo_added")
-	if r.Params.Text(page.PhotoParam) == page.PhotoFromSheet { // New details would replace those of the sheet's success message.
+	// New details would replace those of the sheet's success message.
+	if r.Params.Text(page.PhotoParam) == page.PhotoFromSheet {
 		return then, nil
 	}
 	return namingNote(then, id), nil

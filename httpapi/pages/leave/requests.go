@@ -72,7 +72,9 @@ func addProgress(tx *access.Scope, n attendance.Note, p facts.Progress, note *sc
 	isUndecided := n.State == attendance.Requested || n.State == attendance.Refused
 	note.IsRecorded = isUndecided && !p.IsOpen()
 	if p.HasOffer() && (p.Offer != n.Dates || p.NeedsReason) {
-		note.Offer = &schoolday.NoteOffer{Dates: schoolday.DatesView(p.Offer), Runs: uiRunsWithin(n, p.Offer), NeedsReason: p.NeedsReason}
+		note.Offer = &schoolday.NoteOffer{
+			Dates: schoolday.DatesView(p.Offer), Runs: uiRunsWithin(n, p.Offer), NeedsReason: p.NeedsReason,
+		}
 	}
 	if note.IsRecorded {
 		return
@@ -116,7 +118,9 @@ func ReadDecisions(tx *access.Scope, listed []LeaveRequest) (rows []LeaveRequest
 			continue
 		}
 		n, _ := f.Content.(attendance.Note)
-		rows = append(rows, LeaveRequest{Note: schoolday.PlainNote(tx, f), Kind: timesheet.KindOf(n.Code, n.Reason).String()})
+		rows = append(rows, LeaveRequest{
+			Note: schoolday.PlainNote(tx, f), Kind: timesheet.KindOf(n.Code, n.Reason).String(),
+		})
 	}
 	return rows, nil
 }

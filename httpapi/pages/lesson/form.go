@@ -57,15 +57,18 @@ func NewPath(l attendance.Lesson) string {
 
 func (s *Pages) lessonRoutes() []auth.Route {
 	params := []string{"group_id", "teacher_id", "for_id", "date", "first", "last", "from", "until", "subject"}
-	fresh, stored := page.New(s.Site, page.TodayTab.Key, readLesson, params...), page.New(s.Site, page.TodayTab.Key, readLesson)
+	fresh := page.New(s.Site, page.TodayTab.Key, readLesson, params...)
+	stored := page.New(s.Site, page.TodayTab.Key, readLesson)
 	self, class := access.Staff.About(access.Self), access.Staff.About(access.OneGroup)
-	create, change := rollcall.Resendable(rollcall.NewLessonKind, saveLesson), rollcall.Resendable(rollcall.ChangedLessonKind, saveLesson)
+	create := rollcall.Resendable(rollcall.NewLessonKind, saveLesson)
+	change := rollcall.Resendable(rollcall.ChangedLessonKind, saveLesson)
 	return []auth.Route{
 		page.Get(NewRoute, self, fresh.Show).FromHome(),
 		page.Post(NewRoute, self, fresh.Form(create)).WithBody(rollcall.MaxForm).FromHome(),
 		page.Get(Route, class, stored.Show).FromHome(),
 		page.Post(Route, class, stored.Form(change)).WithBody(rollcall.MaxForm).FromHome(),
-		page.Post(Route+"/delete", class, stored.Form(rollcall.Resendable(rollcall.DeletedLessonKind, deleteLesson))).FromHome(),
+		page.Post(Route+"/delete", class, stored.Form(rollcall.Resendable(rollcall.DeletedLessonKind, deleteLesson))).
+			FromHome(),
 	}
 }
 
@@ -232,8 +235,8 @@ func describeLesson(draft lessons.Draft, d *Lesson) {
 	}
 }
 
-// addLessonSeats adds a row (a rollcall.Seat) for each pupil. A submitted row keeps its answer. The button "Whole class"
-// gives the pupils who are marked as not taking part the default answer of a new lesson.
+// addLessonSeats adds a row (a rollcall.Seat) for each pupil. A submitted row keeps its answer. The button "Whole
+// class" gives the pupils who are marked as not taking part the default answer of a new lesson.
 func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *Lesson) {
 	ticksAll := d.Values.Has("all") && d.OffersAll
 	for _, seat := range draft.Rows {

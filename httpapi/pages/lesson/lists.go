@@ -18,7 +18,9 @@ import (
 
 // LineView returns a lesson's summary. with is the name of its teacher or its class.
 func LineView(m lessons.Marked, with string) LessonLine {
-	return LessonLine{Subject: m.Title, With: with, Periods: m.Periods(), Day: m.Day.Time(), From: page.WallTime(m.From)}
+	return LessonLine{
+		Subject: m.Title, With: with, Periods: m.Periods(), Day: m.Day.Time(), From: page.WallTime(m.From),
+	}
 }
 
 // pupilLessons returns a row for each lesson. The first mark of each lesson must be the pupil's mark.

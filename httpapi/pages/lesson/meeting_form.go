@@ -31,15 +31,18 @@ func newMeetingPath(group uint64) string {
 
 func (s *Pages) meetingRoutes() []auth.Route {
 	fresh := page.New(s.Site, page.TodayTab.Key, readMeetingForm, "group_id", "date", "from", "until")
-	stored, report := page.New(s.Site, page.TodayTab.Key, readMeetingForm), page.New(s.Site, "recap", readMeetings, "date")
+	stored := page.New(s.Site, page.TodayTab.Key, readMeetingForm)
+	report := page.New(s.Site, "recap", readMeetings, "date")
 	self, group := access.Staff.About(access.Self), access.Staff.About(access.OneGroup)
-	create, change := rollcall.Resendable(rollcall.NewLessonKind, saveMeeting), rollcall.Resendable(rollcall.ChangedLessonKind, saveMeeting)
+	create := rollcall.Resendable(rollcall.NewLessonKind, saveMeeting)
+	change := rollcall.Resendable(rollcall.ChangedLessonKind, saveMeeting)
 	return []auth.Route{
 		page.Get(schoolday.NewMeetingRoute, self, fresh.Show).FromHome(),
 		page.Post(schoolday.NewMeetingRoute, self, fresh.Form(create)).WithBody(rollcall.MaxForm).FromHome(),
 		page.Get(schoolday.MeetingRoute, group, stored.Show).FromHome(),
 		page.Post(schoolday.MeetingRoute, group, stored.Form(change)).WithBody(rollcall.MaxForm).FromHome(),
-		page.Post(schoolday.MeetingRoute+"/delete", group, stored.Form(rollcall.Resendable(rollcall.DeletedLessonKind, deleteMeeting))).FromHome(),
+		page.Post(schoolday.MeetingRoute+"/delete", group,
+			stored.Form(rollcall.Resendable(rollcall.DeletedLessonKind, deleteMeeting))).FromHome(),
 		page.Get(schoolday.MeetingsRoute, group, report.Show).FromHome(),
 	}
 }
@@ -109,7 +112,8 @@ func describeMeeting(tx *access.Scope, draft lessons.Draft, d *Meeting) error {
 	d.ID, d.Action = draft.ID, meetingPath(draft.ID)
 	if draft.ID == 0 {
 		// A phone keeps one form for each URL, so the URL distinguishes two meetings of a day.
-		d.Action = page.URL(schoolday.NewMeetingRoute, "group_id", fmt.Sprint(draft.GroupID), "date", draft.Day.String(),
+		d.Action = page.URL(schoolday.NewMeetingRoute, "group_id", fmt.Sprint(draft.GroupID), "date",
+			draft.Day.String(),
 			"from", draft.From.String(), "until", draft.Until.String())
 		draft.Title = lessons.MeetingTitle(draft.GroupName)
 	}

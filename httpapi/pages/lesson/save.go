@@ -291,7 +291,8 @@ func saveLesson(r *page.Request, in *page.Form, d *Lesson) (page.Next, error) {
 	}
 	// If some pupils' rows were not saved, return to the lesson, which names them.
 	if skipped := e.Skipped(saved.Lesson); len(skipped) > 0 {
-		return page.Done(lessonPath(saved.ID), "lesson_saved", rollcall.KeptParams(nil, skipped)...).Naming(page.Details{Key: in.Key}), nil
+		return page.Done(lessonPath(saved.ID), "lesson_saved", rollcall.KeptParams(nil, skipped)...).
+			Naming(page.Details{Key: in.Key}), nil
 	}
 	return afterLesson(saved.Day, "lesson_saved").Naming(page.Details{Key: in.Key}), nil
 }
@@ -379,7 +380,8 @@ func deleteLesson(r *page.Request, in *page.Form, _ *Lesson) (page.Next, error) 
 		return nil, err
 	}
 	key := in.KeyFor("delete")
-	return afterLesson(day, "lesson_deleted").Naming(page.Details{Key: key}), lessons.Delete(r.Context(), r.Caller, key, id)
+	return afterLesson(day, "lesson_deleted").Naming(page.Details{Key: key}), lessons.Delete(r.Context(), r.Caller,
+		key, id)
 }
 
 // afterLesson redirects to the caller's lessons of a day. For today, that is the start page of most teachers.

@@ -309,7 +309,10 @@ func (s *Pages) addOwnClass(r *page.Request, b frontdesk.Rows, g todaysGroup, d 
 	schoolday.RefreshAt(&d.Live, roll)
 	d.Disputed = append(d.Disputed, rollcall.DisputedIn(b.Tx, roll)...)
 	d.Doubtful = append(d.Doubtful, doubtfulIn(b.Tx, roll)...)
-	class := OwnClass{Card: schoolday.CardsOf(r, []register.Roll{roll})[0], MayCall: schoolday.MayCall(b.Tx, roll), StandIn: g.standIn}
+	class := OwnClass{
+		Card: schoolday.CardsOf(r, []register.Roll{roll})[0], MayCall: schoolday.MayCall(b.Tx, roll),
+		StandIn: g.standIn,
+	}
 	class.Headcount = b.Headcount(roll)
 	if d.Counting.NotYet && class.People > 0 && class.Expected() == 0 {
 		// Attendance does not count yet. Omit the class, so that the day does not look like a holiday.
@@ -330,7 +333,8 @@ func (s *Pages) addOwnClass(r *page.Request, b frontdesk.Rows, g todaysGroup, d 
 	// in class.
 	members := slices.Clone(roll.Members)
 	slices.SortStableFunc(members, func(a, b register.Member) int {
-		return cmp.Or(schoolday.OneIf(a.IsUnconfirmed())-schoolday.OneIf(b.IsUnconfirmed()), absentDays[b.ID]-absentDays[a.ID])
+		return cmp.Or(schoolday.OneIf(a.IsUnconfirmed())-schoolday.OneIf(b.IsUnconfirmed()),
+			absentDays[b.ID]-absentDays[a.ID])
 	})
 	for _, m := range members {
 		hasListedRequest := slices.ContainsFunc(m.Notes, func(note attendance.Fact) bool {
@@ -399,8 +403,8 @@ func withEarlyComers(tx *access.Scope, roll register.Roll, class OwnClass) OwnCl
 	return class
 }
 
-// admin.readDuties reads the school's counts for a teacher who is at the front desk or is the counsellor. For the front desk,
-// it also reads the first people who need attention.
+// admin.readDuties reads the school's counts for a teacher who is at the front desk or is the counsellor. For the front
+// desk, it also reads the first people who need attention.
 func (s *Pages) readDuties(b frontdesk.Rows, d *AgendaBoard) error {
 	duties, err := access.DutiesAt(b.Tx.ReadTx, b.Tx.Viewer, b.Tx.Now())
 	if err != nil {

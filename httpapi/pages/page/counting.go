@@ -25,8 +25,8 @@ func CountingOn(p attendance.Params, day attendance.Day) ui.Counting {
 // FirstCounted returns from when attendance counts. Its From is the chosen day, even if that day has passed.
 func FirstCounted(p attendance.Params) ui.Counting { return CountingOn(p, 0) }
 
-// CoverageView returns the notice for a report whose period begins before attendance counts. It returns the zero value if
-// the report's numbers cover the whole period.
+// CoverageView returns the notice for a report whose period begins before attendance counts. It returns the zero value
+// if the report's numbers cover the whole period.
 func CoverageView(c attendance.Coverage) ui.Counting {
 	if !c.IsPartial() || c.IsEmpty() {
 		return ui.Counting{NotYet: c.IsEmpty()}

@@ -19,8 +19,8 @@ func (s *Site) SendShell(r *auth.Request, template string, data any) error {
 	return s.SendTemplate(r, http.StatusOK, template, f, data)
 }
 
-// SendWorker sends the service worker. Its URL is at the root, because a service worker controls only the paths below its
-// own.
+// SendWorker sends the service worker. Its URL is at the root, because a service worker controls only the paths below
+// its own.
 func (s *Site) SendWorker(r *auth.Request) error {
 	origins := s.directory(r, s.Node.Status()).origins()
 	script := s.Templates.ServiceWorker(origins)
@@ -62,8 +62,8 @@ func (s *Site) SendManifest(r *auth.Request) error {
 
 const cacheForEver = "public, max-age=31536000, immutable"
 
-// SendAsset sends a static file, such as a style sheet. If the requested name contains the hash of the current content, the
-// browser may cache the file for ever.
+// SendAsset sends a static file, such as a style sheet. If the requested name contains the hash of the current content,
+// the browser may cache the file for ever.
 func (s *Site) SendAsset(r *auth.Request) error {
 	if tag, is := strings.CutPrefix(r.Var("name"), ui.LogoPrefix); is {
 		return s.logo(r, tag)

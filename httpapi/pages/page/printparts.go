@@ -14,8 +14,8 @@ import (
 // A printout for a whole school is too large for one web page, so it is divided into parts, which the user opens and
 // prints one at a time. For example, 30 classes of 32 pupils become three parts of 12, 12 and 6 classes.
 
-// MaxPerPart is the number of people in one part of a printout or a roll call. It is a multiple of devices.cardsPerSheet and
-// family.SlipsPerSheet, so a full part fills its sheets of paper.
+// MaxPerPart is the number of people in one part of a printout or a roll call. It is a multiple of
+// devices.cardsPerSheet and family.SlipsPerSheet, so a full part fills its sheets of paper.
 const MaxPerPart = 400
 
 const (

@@ -67,7 +67,10 @@ var siteMap = []menuSection{
 			Item:  ui.HubItem{Key: "tokens", Href: paths.Tokens, Icon: "devices"},
 			parts: []string{paths.Machines, paths.MachineFiles},
 		},
-		{Item: ui.HubItem{Key: "access", Href: paths.Access, Icon: "globe"}, parts: []string{paths.Address, paths.FromHome}},
+		{
+			Item:  ui.HubItem{Key: "access", Href: paths.Access, Icon: "globe"},
+			parts: []string{paths.Address, paths.FromHome},
+		},
 	}},
 	{menu: SettingsTab, key: "server", pages: []menuPage{
 		{Item: clusterItem, parts: []string{paths.Servers}, tabs: []pageTab{

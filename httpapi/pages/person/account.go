@@ -106,7 +106,9 @@ func readmit(r *page.Request, in *page.Form, id uint64) (_ page.Next, err error)
 			return nil, err
 		}
 	}
-	then := page.Done(admin.UserPath(id), "readmitted").Naming(page.Details{User: id, Groups: back.Groups, Days: back.Since.Onwards()})
+	then := page.Done(admin.UserPath(id), "readmitted").Naming(page.Details{
+		User: id, Groups: back.Groups, Days: back.Since.Onwards(),
+	})
 	return then, people.Readmit(r.Context(), r.Caller, in.KeyFor("activate"), back)
 }
 
@@ -171,7 +173,8 @@ func editUser(r *page.Request, in *page.Form, d *PersonPage) (page.Next, error) 
 	if !b.IsEmpty() {
 		_, err = people.ChangeUser(r.Context(), r.Caller, in.KeyFor("edit"), b)
 	}
-	return page.Done(admin.UserPath(id), "person_changed").Naming(page.Details{User: id}), admin.WithOwner(r, &d.Account.PersonForm, err)
+	return page.Done(admin.UserPath(id), "person_changed").Naming(page.Details{User: id}), admin.WithOwner(r,
+		&d.Account.PersonForm, err)
 }
 
 func eraseUser(r *page.Request, in *page.Form, d *PersonPage) (page.Next, error) {
@@ -192,7 +195,8 @@ func endSignIns(r *page.Request, in *page.Form, d *PersonPage) (page.Next, error
 	if err != nil {
 		return nil, err
 	}
-	return page.Done(admin.UserPath(id), "sessions_ended"), people.EndSignIns(r.Context(), r.Caller, in.KeyFor("sessions"), id)
+	return page.Done(admin.UserPath(id), "sessions_ended"), people.EndSignIns(r.Context(), r.Caller,
+		in.KeyFor("sessions"), id)
 }
 
 // moveUser moves a pupil to a class from a day on. If that cancels a planned move or departure, the response says so.
@@ -211,7 +215,8 @@ func moveUser(r *page.Request, in *page.Form, d *PersonPage) (page.Next, error) 
 
 	cancelled, err := people.MoveToClass(r.Context(), r.Caller, in.KeyFor("class"), id, class, on)
 	if err != nil || cancelled.IsEmpty() {
-		return page.Done(admin.UserPath(id), "moved").Naming(page.Details{User: id, Group: class, Days: on.Onwards()}), err
+		return page.Done(admin.UserPath(id), "moved").Naming(page.Details{User: id, Group: class, Days: on.Onwards()}),
+			err
 	}
 	plans := new(Plans)
 	for _, m := range cancelled.Classes {

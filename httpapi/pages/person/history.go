@@ -154,7 +154,8 @@ func (h happenings) sighting(o attendance.Observation) (*Sighting, error) {
 		return nil, err
 	}
 	return &Sighting{
-		Seen: rollcall.SeenView(h.tx, seen), Code: ui.Code(o.Saw.String()), IsOfLesson: o.LessonID != 0, Afterwards: o.Afterwards,
+		Seen: rollcall.SeenView(h.tx, seen), Code: ui.Code(o.Saw.String()), IsOfLesson: o.LessonID != 0,
+		Afterwards: o.Afterwards,
 	}, nil
 }
 

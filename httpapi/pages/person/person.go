@@ -24,7 +24,8 @@ import (
 
 // personRoutes returns the routes of a person's page. Its URL below paths.People has no date, and shows today.
 func (s *Pages) personRoutes() []auth.Route {
-	p, pupil := page.New(s.Site, page.TodayTab.Key, readPersonOnDate, page.LeaveParam), access.Staff.About(access.Person)
+	p := page.New(s.Site, page.TodayTab.Key, readPersonOnDate, page.LeaveParam)
+	pupil := access.Staff.About(access.Person)
 	listed, person := page.New(s.Site, "admin", readListedPerson), access.Admins.About(access.Person)
 	today := page.New(s.Site, page.TodayTab.Key, readPersonToday)
 	return []auth.Route{
@@ -38,9 +39,11 @@ func (s *Pages) personRoutes() []auth.Route {
 		page.Get(paths.People+"/{id}", access.Admins, listed.Show),
 		page.Post(paths.People+"/{id}", access.Admins, listed.Form(editUser)),
 		page.Post(paths.People+"/{id}/sessions", person, listed.Form(endSignIns)),
-		page.Post(paths.People+"/{id}/active", person, listed.Form(schoolday.AskingAboutPast(paths.People+"/{id}", activateUser))),
+		page.Post(paths.People+"/{id}/active", person,
+			listed.Form(schoolday.AskingAboutPast(paths.People+"/{id}", activateUser))),
 		page.Post(paths.People+"/{id}/erase", person, listed.Form(eraseUser)),
-		page.Post(paths.People+"/{id}/class", access.Admins, listed.Form(schoolday.AskingAboutPast(paths.People+"/{id}", moveUser))),
+		page.Post(paths.People+"/{id}/class", access.Admins,
+			listed.Form(schoolday.AskingAboutPast(paths.People+"/{id}", moveUser))),
 	}
 }
 
@@ -77,7 +80,8 @@ func readListedPerson(r *page.Request, d *PersonPage) error {
 func fillPerson(r *page.Request, tx *access.Scope, p personDay, d *PersonPage) error {
 	u := p.user
 	d.Person, d.Self = page.PersonView(u), u.ID == r.User.ID
-	if err := cmp.Or(p.fill(tx, r.Params.Text(page.LeaveParam), &d.PersonDay), readPersonGuardians(tx, u, d)); err != nil {
+	if err := cmp.Or(p.fill(tx, r.Params.Text(page.LeaveParam), &d.PersonDay),
+		readPersonGuardians(tx, u, d)); err != nil {
 		return err
 	}
 	if r.IsOutside { // The remaining rows lead to routes that only the school's network serves.

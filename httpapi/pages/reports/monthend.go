@@ -30,7 +30,8 @@ import (
 // papers are these reports, printed for signature.
 
 func (s *Pages) monthEndRoutes() []auth.Route {
-	p, papers := page.New(s.Site, "recap", s.readMonthEnd), page.New(s.Site, "recap", readMonthPapers, page.WithParts("print")...)
+	p := page.New(s.Site, "recap", s.readMonthEnd)
+	papers := page.New(s.Site, "recap", readMonthPapers, page.WithParts("print")...)
 	const route = paths.MonthEnd + "/{month}"
 	return []auth.Route{
 		page.Get(route, access.Principal, page.ShowAfter(p, allClosed)).FromHome(),
@@ -258,7 +259,8 @@ func allClosed(r *page.Request, _ *page.Form, d *MonthEnd, o bulk.Outcome) (page
 		d.HasMoreOpen = o.HasMoreOpen
 		return page.Stay(http.StatusConflict), nil
 	}
-	return page.Done(schoolday.MonthEndOf(month)+"/sheets", "closed", "print", "true").Naming(page.Details{Month: month.Since}), o.Err
+	return page.Done(schoolday.MonthEndOf(month)+"/sheets", "closed", "print", "true").
+		Naming(page.Details{Month: month.Since}), o.Err
 }
 
 // readPapers returns one part of the papers of a month.

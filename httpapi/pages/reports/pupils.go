@@ -28,8 +28,8 @@ func (s *Pages) pupilTableRoutes() []auth.Route {
 	}
 }
 
-// codesPerTable replaces schoolday.codesPerReport for the table, because its user waits for nothing else. It exceeds a semester
-// of 5,000 pupils.
+// codesPerTable replaces schoolday.codesPerReport for the table, because its user waits for nothing else. It exceeds a
+// semester of 5,000 pupils.
 const codesPerTable = 1_000_000
 
 // tableLink contains everything that the URL of a table of pupils selects.

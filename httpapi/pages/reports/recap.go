@@ -148,7 +148,8 @@ func readRecap(r *page.Request, d *Recap) error {
 	}
 	d.Pupils = pupilTableOf(sel, list.Sheets)
 	if single && !list.Sheets[0].IsOfStaff() && list.Sheets[0].HasRoll {
-		d.Notes = page.URL(paths.ClassNotes, schoolday.DatesOf(sel.Days, "group_id", web.Cursor(list.Sheets[0].GroupID))...)
+		d.Notes = page.URL(paths.ClassNotes,
+			schoolday.DatesOf(sel.Days, "group_id", web.Cursor(list.Sheets[0].GroupID))...)
 	}
 	if single {
 		d.Digest = schoolday.DigestView(list.Sheets[0], byName, lang)
@@ -185,7 +186,8 @@ func readRecapPart(
 		groups = slices.DeleteFunc(groups, func(e recap.Entry) bool { return e.IsOfStaff })
 	}
 
-	groups, parts = page.ChoosePart(choice, groups, sheetSection, paths.Recap, append(schoolday.ParamsOf(sel), "all", "true")...)
+	groups, parts = page.ChoosePart(choice, groups, sheetSection, paths.Recap,
+		append(schoolday.ParamsOf(sel), "all", "true")...)
 	list.Sheets, err = groups.Read(r.Context(), tx, sel)
 	return list, parts, err
 }

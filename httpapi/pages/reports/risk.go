@@ -59,8 +59,9 @@ func (s *Pages) readWeeks(r *page.Request, d *Weeks) error {
 
 	r.Days = w.Evaluated
 	*d = Weeks{
-		Dates: ui.Dates{First: w.Days.Since.Time(), Last: (w.Days.Until - 1).Time()},
-		Class: w.ClassName(lang), Pupils: page.URL(paths.AtRisk, schoolday.DatesOf(w.Days, "group_id", web.Cursor(w.GroupID))...),
+		Dates:   ui.Dates{First: w.Days.Since.Time(), Last: (w.Days.Until - 1).Time()},
+		Class:   w.ClassName(lang),
+		Pupils:  page.URL(paths.AtRisk, schoolday.DatesOf(w.Days, "group_id", web.Cursor(w.GroupID))...),
 		Warning: recap.Warning(w.Incomplete, lang), Counting: page.CountingOn(w.Params, w.Today),
 		NotTaken: w.NotTaken.Note(lang), Coverage: page.CoverageView(w.Coverage),
 		Attended: schoolday.Attended(risk.Sum(w.Total...), lang),
@@ -87,7 +88,8 @@ func uiClassWeeks(w *risk.Weeks, lang ui.Lang) (rows []ClassWeeks) {
 		href := page.URL(paths.Weeks, schoolday.DatesOf(w.Days, "group_id", web.Cursor(c.Class.ID))...)
 		latest := schoolday.WeekChart{Weeks: schoolday.WeeksView(&w.Survey, c.Weeks, 0, lang)}.Latest()
 		rows = append(rows, ClassWeeks{
-			Link: ui.Link{Name: c.Class.Name, Href: href}, Attended: schoolday.Attended(total, lang), Latest: latest.Attended,
+			Link: ui.Link{Name: c.Class.Name, Href: href}, Attended: schoolday.Attended(total, lang),
+			Latest: latest.Attended,
 			Missed: total.Rate(1000),
 		})
 	}
@@ -115,7 +117,9 @@ func readFoundPupils(r *page.Request, d *FindPupil) error {
 				return err
 			}
 			link := ui.Link{Name: tx.NameInClass(u.ID, u.Name), Href: schoolday.DayOf(u.ID, tx.Today())}
-			d.Pupils = append(d.Pupils, schoolday.RiskPupil{Link: link, ID: u.ID, Class: class, Summons: schoolday.SummonsOf(u.ID)})
+			d.Pupils = append(d.Pupils, schoolday.RiskPupil{
+				Link: link, ID: u.ID, Class: class, Summons: schoolday.SummonsOf(u.ID),
+			})
 		}
 		return nil
 	})

@@ -27,7 +27,8 @@ import (
 // journal for each teacher and for each group.
 
 func (s *Pages) teachingJournalRoutes() []auth.Route {
-	p := page.New(s.Site, page.JournalTab.Key, readTeachingJournal, "teacher_id", "group_id", "subject", "view", "from", "to")
+	p := page.New(s.Site, page.JournalTab.Key, readTeachingJournal, "teacher_id", "group_id", "subject", "view",
+		"from", "to")
 	return []auth.Route{page.Get(paths.TeachingJournal, access.Staff.About(access.OneGroup), p.Show).FromHome()}
 }
 
@@ -85,7 +86,8 @@ func readTeachingJournal(r *page.Request, d *TeachingJournal) error {
 	r.Days = sel.Days
 	d.Stale, d.AsOf = fresh.Stale, fresh.AsOf.In(d.Now.Location())
 	d.Period = recap.PeriodName(sel.Days, lang)
-	d.Downloads = page.ReportDownloads("/lessons", lang, fresh, append(schoolday.JournalParams(sel), "substitutes", "true"))
+	d.Downloads = page.ReportDownloads("/lessons", lang, fresh,
+		append(schoolday.JournalParams(sel), "substitutes", "true"))
 	return nil
 }
 
@@ -116,7 +118,9 @@ func keepJournalForm(r *page.Request, sel teaching.Selection, d *TeachingJournal
 // teaches, and one tab for each of the caller's groups. The template supplies the names of the first two tabs.
 func journalTabs(tx *access.Scope, sel teaching.Selection, seesAll bool) (tabs []TimesheetTab, _ error) {
 	add := func(name string, teacher, group uint64) {
-		link := ui.Link{Name: name, Href: schoolday.JournalOf(lessons.List{Days: sel.Days, TeacherID: teacher, GroupID: group})}
+		link := ui.Link{
+			Name: name, Href: schoolday.JournalOf(lessons.List{Days: sel.Days, TeacherID: teacher, GroupID: group}),
+		}
 		isCurrent := sel.TeacherID == teacher && sel.GroupID == group
 		tabs = append(tabs, TimesheetTab{Link: link, Own: teacher != 0, Current: isCurrent})
 	}

@@ -116,8 +116,8 @@ func (s *Pages) readTimesheets(r *page.Request, d *Timesheets) error {
 	return nil
 }
 
-// daysPerSlip determines how many timesheets fit in one part. A part has room for page.MaxPerPart (400) slips, which are
-// small printouts for one person. A timesheet counts as one slip, plus one for every daysPerSlip days. A month
+// daysPerSlip determines how many timesheets fit in one part. A part has room for page.MaxPerPart (400) slips, which
+// are small printouts for one person. A timesheet counts as one slip, plus one for every daysPerSlip days. A month
 // therefore counts as 3 slips, and a part contains 133 people.
 const daysPerSlip = 11
 
@@ -138,7 +138,9 @@ func readTimesheetPart(
 }
 
 // readStaffToday reads today's attendance in the department with the id selected, or in all of groups if selected is 0.
-func (s *Pages) readStaffToday(tx *access.Scope, groups []attendance.Group, selected uint64) (schoolday.StaffToday, error) {
+func (s *Pages) readStaffToday(
+	tx *access.Scope, groups []attendance.Group, selected uint64,
+) (schoolday.StaffToday, error) {
 	rolls, err := s.Rolls.All(tx) // A roll is a group's member list, with each member's current attendance.
 	if err != nil {
 		return schoolday.StaffToday{}, err
@@ -153,11 +155,15 @@ func (s *Pages) readStaffToday(tx *access.Scope, groups []attendance.Group, sele
 	for m := range schoolday.Everyone(rolls) {
 		if code := schoolday.PartOf(*m); code != ui.Present && code != ui.NoSchool && code != ui.Later {
 			href := schoolday.DayOf(m.ID, cmp.Or(m.Session.Day, tx.Today()))
-			member := schoolday.StaffMember{Member: schoolday.MemberView(tx, m.Name, m.Mark), Href: href, Reason: leaveReason(*m).String()}
+			member := schoolday.StaffMember{
+				Member: schoolday.MemberView(tx, m.Name, m.Mark), Href: href, Reason: leaveReason(*m).String(),
+			}
 			today.Notable = append(today.Notable, member)
 		}
 	}
-	slices.SortStableFunc(today.Notable, func(a, b schoolday.StaffMember) int { return schoolday.ByUrgency(a.Member, b.Member) })
+	slices.SortStableFunc(today.Notable, func(a, b schoolday.StaffMember) int {
+		return schoolday.ByUrgency(a.Member, b.Member)
+	})
 	today.Notable, today.More = page.ShortenQueue(today.Notable, func(m schoolday.StaffMember) page.ListEntry {
 		return page.ListEntry{Name: page.WithNote(m.Name, m.Code.Letter())}
 	})
@@ -202,7 +208,8 @@ func linkTimesheets(sel timesheet.Selection, d *Timesheets) {
 		d.All = timesheetsOf(other)
 	}
 	if sel.GroupID != 0 && sel.IsMonth() {
-		d.Codes = schoolday.RecapOf(recap.Selection{GroupID: sel.GroupID, Days: sel.Days, View: recap.Days}, "letters", "true")
+		d.Codes = schoolday.RecapOf(recap.Selection{GroupID: sel.GroupID, Days: sel.Days, View: recap.Days}, "letters",
+			"true")
 	}
 }
 
@@ -222,7 +229,8 @@ func fillTimesheets(report timesheet.Report, choice page.PartChoice, lang ui.Lan
 
 		// Keep only the rows of the chosen part.
 		describe := func(row TimesheetRow) page.PrintSection { return page.PrintSection{Name: row.Name, Size: 1} }
-		summary.List, d.Parts = page.ChoosePart(choice, list, describe, paths.Timesheets, timesheetParams(report.Selection)...)
+		summary.List, d.Parts = page.ChoosePart(choice, list, describe, paths.Timesheets,
+			timesheetParams(report.Selection)...)
 		first := (d.Parts.Number - 1) * page.MaxPerPart
 		summary.Table = summary.Slice(first, first+len(summary.List))
 		if d.Parts.IsDivided() {

@@ -72,7 +72,8 @@ func readRollCall(r *page.Request, d *RollCall) (err error) {
 			return err
 		}
 		if call.Obstacle == register.OnlyMeets {
-			d.Meeting = page.URL(schoolday.NewMeetingRoute, "group_id", fmt.Sprint(d.ID), "date", call.Session.Day.String())
+			d.Meeting = page.URL(schoolday.NewMeetingRoute, "group_id", fmt.Sprint(d.ID), "date",
+				call.Session.Day.String())
 		}
 		conflicts := overruled.openIn(call)
 		if d.Conflicts, err = readConflicts(r, tx, call, conflicts); err != nil {
@@ -142,7 +143,9 @@ func Fill(
 		}
 		d.Seats = append(d.Seats, row)
 	}
-	slices.SortStableFunc(d.Seats, func(a, b Seat) int { return schoolday.OneIf(b.Report != nil) - schoolday.OneIf(a.Report != nil) })
+	slices.SortStableFunc(d.Seats, func(a, b Seat) int {
+		return schoolday.OneIf(b.Report != nil) - schoolday.OneIf(a.Report != nil)
+	})
 	d.IsStarted = call.IsTaken || IsStarted(d.RollForm)
 	d.RecordsUser, err = facts.MakesCallerPresent(tx, call.Session)
 	return err
@@ -164,7 +167,9 @@ func describeRollCall(tx *access.Scope, call register.RollCall, d *RollCall) {
 		d.Nights = []ui.Night{{Day: d.Day, Start: page.WallTime(session.Start), End: page.WallTime(session.End)}}
 	}
 	for number := uint8(1); call.Sessions > 1 && int(number) <= call.Sessions; number++ {
-		d.Sessions = append(d.Sessions, SessionLink{Number: number, Href: schoolday.RollCallPath(d.ID, session.Day, number)})
+		d.Sessions = append(d.Sessions, SessionLink{
+			Number: number, Href: schoolday.RollCallPath(d.ID, session.Day, number),
+		})
 	}
 }
 
@@ -196,7 +201,8 @@ func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, ta
 	}
 
 	row := Seat{
-		ID: seat.ID, Member: schoolday.MemberView(tx, tx.NameInClass(seat.ID, seat.Name), seat.Mark), Was: string(c.Was),
+		ID: seat.ID, Member: schoolday.MemberView(tx, tx.NameInClass(seat.ID, seat.Name), seat.Mark),
+		Was:      string(c.Was),
 		ByAll:    c.ByAll || (c.Answer == register.Absent && c.Was == register.Unknown),
 		IsTicked: answer == register.Present, Why: string(answer), Request: requestKind(tx, seat.Member),
 		IsUnknown: isUnknown, IsRemote: isRemote, Seen: SeenView(tx, seat.Seen),

@@ -60,7 +60,9 @@ func (s *Pages) readClassLists(r *page.Request, d *ClassLists) error {
 				d.Lists = append(d.Lists, recap.BlankList(roll.Group.Name, names, page.LangOf(r.Request)))
 			}
 		}
-		describe := func(list sheet.Table) page.PrintSection { return page.PrintSection{Name: list.Name, Size: list.Len} }
+		describe := func(list sheet.Table) page.PrintSection {
+			return page.PrintSection{Name: list.Name, Size: list.Len}
+		}
 		d.Lists, d.Parts = page.ChoosePart(choice, d.Lists, describe, r.Route.Path)
 		return nil
 	})

@@ -66,7 +66,8 @@ func DisputedIn(tx *access.Scope, rolls ...register.Roll) (all []ui.Link) {
 			}
 			all = append(all, ui.Link{
 				Name: tx.NameInClass(m.ID, m.Name) + " · " + roll.Group.Name,
-				Href: fmt.Sprint(schoolday.RollCallPath(roll.Group.ID, m.Session.Day, m.Session.Number), "#dispute-", m.ID),
+				Href: fmt.Sprint(schoolday.RollCallPath(roll.Group.ID, m.Session.Day, m.Session.Number),
+					"#dispute-", m.ID),
 			})
 		}
 	}

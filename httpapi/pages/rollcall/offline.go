@@ -24,7 +24,8 @@ import (
 // keptDays is the number of days, including today, for which a phone can take roll calls offline.
 const keptDays = 7
 
-// SendOfflineRoll sends the empty roll call form that a phone caches. It is the same for all users, without personal data.
+// SendOfflineRoll sends the empty roll call form that a phone caches. It is the same for all users, without personal
+// data.
 func (s *Pages) SendOfflineRoll(r *auth.Request) error {
 	return s.SendShell(r, "offlineroll", BlankRoll())
 }
@@ -90,8 +91,9 @@ func SendKeptClasses(r *auth.Request) error {
 func (k *keptClassesJSON) add(tx *access.Scope, planned register.PlannedRoll, lang ui.Lang) {
 	zone, s := tx.Params().Zone, planned.Session
 	roll := keptRollJSON{
-		URL: schoolday.RollCallPath(planned.Class.ID, s.Day, s.Number), Group: planned.Class.Name, IsTaken: planned.IsTaken,
-		Date: s.Day.String(), Day: lang.LongDate(s.Day.Time()), Session: s.Number,
+		URL: schoolday.RollCallPath(planned.Class.ID, s.Day, s.Number), Group: planned.Class.Name,
+		IsTaken: planned.IsTaken,
+		Date:    s.Day.String(), Day: lang.LongDate(s.Day.Time()), Session: s.Number,
 		Opens: zone.At(s.Day, s.Start+s.Opens), Ends: zone.At(s.Day, s.End),
 	}
 	roll.Until = max(zone.Start(s.Day+1), roll.Ends)

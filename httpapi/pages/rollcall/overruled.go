@@ -115,7 +115,8 @@ func (all overruledAnswers) params(session attendance.DatedSession, skipped []ui
 
 	var answers []string
 	for own, ids := range byAnswer {
-		answers = append(answers, fmt.Sprintf("%d_%d_%s", slices.Index(urlAnswers, own.answer), own.at, page.RangesOf(ids)))
+		answers = append(answers,
+			fmt.Sprintf("%d_%d_%s", slices.Index(urlAnswers, own.answer), own.at, page.RangesOf(ids)))
 	}
 	slices.Sort(answers)
 	return append(KeptParams(users, skipped),

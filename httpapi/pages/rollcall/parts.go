@@ -10,8 +10,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// The roll call of a group with more than page.MaxPerPart members is taken in parts, each with its own form. Saving a form
-// makes no statement about the members who were not on it.
+// The roll call of a group with more than page.MaxPerPart members is taken in parts, each with its own form. Saving a
+// form makes no statement about the members who were not on it.
 
 // chooseRollPart returns a roll call with only the rows of the chosen part, and the links to all parts. A form that is
 // shown again keeps every row that it has sent, even if the parts have changed since it was opened.

@@ -15,7 +15,9 @@ import (
 // parameter kept lists the users of both the skipped and the overruled rows. If the redirect contains the parameter
 // kept, the phone continues to list the form until the teacher has opened the page.
 func KeptParams(overruled, skipped []uint64) []string {
-	return []string{"kept", page.RangesOf(attendance.Union(overruled, skipped)).String(), "left", page.RangesOf(skipped).String()}
+	return []string{
+		"kept", page.RangesOf(attendance.Union(overruled, skipped)).String(), "left", page.RangesOf(skipped).String(),
+	}
 }
 
 // ReadSkippedRows returns the names of the pupils in left, whose rows were not stored because they have left the group.

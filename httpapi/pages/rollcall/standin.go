@@ -186,7 +186,8 @@ func readCandidates(tx *access.Scope, class uint64, day attendance.Day) (all []C
 	rank := func(c Candidate) int {
 		isOnLeave := c.Code != "" && !c.IsThere
 		hasClass := len(c.Classes)+len(c.Covered) > 0
-		return 4*schoolday.OneIf(isOnLeave) + 2*schoolday.OneIf(!c.IsThere) + schoolday.OneIf(hasClass) // Each weight exceeds the sum of the rest.
+		// Each weight exceeds the sum of the rest.
+		return 4*schoolday.OneIf(isOnLeave) + 2*schoolday.OneIf(!c.IsThere) + schoolday.OneIf(hasClass)
 	}
 	slices.SortStableFunc(all, func(a, b Candidate) int { return rank(a) - rank(b) })
 	return all, nil

@@ -78,7 +78,9 @@ func NightsOf(tx *access.Scope, rolls ...register.Roll) (nights []ui.Night) {
 		}
 		if !slices.Contains(sessions, s) {
 			sessions = append(sessions, s)
-			nights = append(nights, ui.Night{Day: s.Day.Time(), Start: page.WallTime(s.Start), End: page.WallTime(s.End)})
+			nights = append(nights, ui.Night{
+				Day: s.Day.Time(), Start: page.WallTime(s.Start), End: page.WallTime(s.End),
+			})
 		}
 		if night := &nights[slices.Index(sessions, s)]; len(rolls) > 1 {
 			night.Groups = append(night.Groups, roll.Group.Name)

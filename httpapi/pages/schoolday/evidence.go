@@ -36,7 +36,8 @@ func EvidenceView(names func(uint64) (string, error), user uint64, e attendance.
 	return out, err
 }
 
-// RemoteView returns the view of a check-in that was made away from the school. For any other, it returns the zero value.
+// RemoteView returns the view of a check-in that was made away from the school. For any other, it returns the zero
+// value.
 func RemoteView(tx *access.Scope, x attendance.Sighting) Remote {
 	if x.Remoteness == 0 {
 		return Remote{}

@@ -69,7 +69,8 @@ func SummaryOf(classes []register.Roll) Summary {
 		if class.IsDue() {
 			rolls.Classes = append(rolls.Classes, RollMark{Name: class.Group.Name, IsTaken: HasFigures(class)})
 		} else if i := slices.IndexFunc(class.Members, func(m register.Member) bool { return m.IsLater }); i >= 0 {
-			if start := page.WallTime(class.Members[i].Session.Start); rolls.StartLater == 0 || start.Before(rolls.Start) {
+			if start := page.WallTime(class.Members[i].Session.Start); rolls.StartLater == 0 ||
+				start.Before(rolls.Start) {
 				rolls.Start = start
 			}
 			rolls.StartLater++

@@ -38,8 +38,8 @@ func TodayView(tx *access.Scope, m register.Member) ui.Member {
 	return member
 }
 
-// MemberOnView is like MemberView, but shows a day before the school began to count attendance as "uncounted", not as a day
-// off.
+// MemberOnView is like MemberView, but shows a day before the school began to count attendance as "uncounted", not as a
+// day off.
 func MemberOnView(tx *access.Scope, day attendance.Day, name string, m attendance.Mark) ui.Member {
 	member := MemberView(tx, name, m)
 	if member.Code == ui.NoSchool && day < tx.Params().CountsFrom {

@@ -97,7 +97,9 @@ func PastChangesView(impact classlist.Impact) (PastChanges, error) {
 		})
 	}
 	out.People, out.More = page.ShortenQueue(out.People, func(p PastDays) page.ListEntry {
-		return page.ListEntry{Class: page.ChangeOf(strings.Join(p.Leaves, ", "), strings.Join(p.Joins, ", ")), Name: p.Name}
+		return page.ListEntry{
+			Class: page.ChangeOf(strings.Join(p.Leaves, ", "), strings.Join(p.Joins, ", ")), Name: p.Name,
+		}
 	})
 
 	for _, m := range impact.Closed {

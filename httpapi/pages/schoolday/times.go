@@ -26,8 +26,9 @@ func DatesView(d attendance.Dates) ui.Dates {
 func HoursView(sessions []attendance.Hours) (all []Hours) {
 	for _, h := range sessions {
 		all = append(all, Hours{
-			Start: page.WallTime(h.Start), LateFrom: page.WallTime(h.LateFrom()), AbsentFrom: page.WallTime(h.AbsentFrom),
-			End: page.WallTime(h.End),
+			Start: page.WallTime(h.Start), LateFrom: page.WallTime(h.LateFrom()),
+			AbsentFrom: page.WallTime(h.AbsentFrom),
+			End:        page.WallTime(h.End),
 		})
 	}
 	return all
