@@ -48,7 +48,8 @@ func (r reader) readEarlierTotals(row *Row, facts *attendance.EvalInput, group u
 }
 
 // classesWithTotals returns the classes in which a pupil's earlier totals count: those of the next school day of the
-// period on which the pupil has a class, or else the pupil's last classes before it.
+// period on which the pupil has a class, or else those of her last school day. A class that she joined and left in the
+// holidays has no row for her, so it counts only if she had no school day at all.
 func classesWithTotals(facts *attendance.EvalInput, x attendance.EarlierTotals, period attendance.DayRange) []uint64 {
 	calendar := classlist.CalendarOf(facts)
 	for day := x.Last + 1; day < period.Until; day++ {
@@ -57,13 +58,18 @@ func classesWithTotals(facts *attendance.EvalInput, x attendance.EarlierTotals, 
 			return classes
 		}
 	}
+
+	var last []uint64
 	for day := x.Last; day >= period.Since; day-- {
 		classes := facts.Classes(day)
-		if len(classes) > 0 {
+		if len(classes) > 0 && calendar.HasSchool(day.Only()) {
 			return classes
 		}
+		if len(last) == 0 {
+			last = classes
+		}
 	}
-	return nil
+	return last
 }
 
 // wasInClass reports whether a group is a class, and a pupil was a member of it on any of some days.

@@ -117,6 +117,20 @@ func TestEarlierTotalsFollowThePupil(t *testing.T) {
 	wantMissed(t, readPeriod(s, other, recap.ReportCard, semester), [4]float64{3, 2, 2, 5})
 }
 
+func TestEarlierTotalsOfALeaverStayInTheClassOfHerLastSchoolDay(t *testing.T) {
+	s := newClass(t)
+	const saturday = schooltest.Monday + 12
+	s.At(saturday, "09:00")
+	s.Do(attendance.PutGroup{GroupID: class, RemoveMembers: []uint64{pupil}})
+	other := s.AddGroup("8A", attendance.Class, []uint64{pupil})
+	s.At(saturday+1, "09:00")
+	s.Do(attendance.PutGroup{GroupID: other, RemoveMembers: []uint64{pupil}})
+	s.At(saturday+2, "09:00")
+
+	copyTotals(s, saturday+1, pupil)
+	wantMissed(t, readPeriod(s, class, recap.Totals, semester), [4]float64{3, 2, 1, 0})
+}
+
 func TestEarlierTotalsLeaveAClosedMonthAsSigned(t *testing.T) {
 	s := newClass(t)
 	july := semester.Since.Month()
