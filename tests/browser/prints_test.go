@@ -82,8 +82,8 @@ func (p printout) check(v visitor, browser string) {
 	if !strings.Contains(pages[0], texts[0]) {
 		t.Errorf("the first page ends before %q: %s", texts[0], pages[0])
 	}
-	all := strings.Join(pages, "\f")
-	missing := slices.DeleteFunc(texts, func(text string) bool { return strings.Contains(all, text) })
+	all := strings.ToLower(strings.Join(pages, "\f")) // A style sheet may capitalise the first letter of a line.
+	missing := slices.DeleteFunc(texts, func(text string) bool { return strings.Contains(all, strings.ToLower(text)) })
 	if len(missing) > 0 {
 		t.Errorf("the print lacks or breaks %q", missing)
 	}
