@@ -349,6 +349,10 @@ linters:
         linters: [forbidigo]
       - path: _test\.go$
         linters: [forbidigo, unparam]
+      # The helpers of tests need no more comments than the tests themselves.
+      - path: ^tests/http/world/
+        text: "^exported: exported .* should have comment"
+        linters: [revive]
       - path: ^redis/redistest/ # for tests alone
         linters: [forbidigo]
       # rand.Int reads the injected source.

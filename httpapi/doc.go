@@ -12,7 +12,7 @@
 //	        web  a single request and its response
 //
 // Package selfcheck verifies the public URL. The packages journal, metrics, openapi and stream import none of these
-// layers. The black-box tests of all these packages are in tests/http.
+// layers. The black-box tests are in tests/http, and beside each area of the pages.
 //
 // No decision depends on another node's HTTP state. Sessions are signed tokens, and everything else is replicated.
 //

@@ -7,30 +7,31 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 // The other teacher is a member of a department and, by mistake, of Citra's class.
 func TestCounsellorSeesPupilsAndNoStaff(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	s.assignDuty("counsellor")
-	s.must(adminID, "POST /users", `{"name":"Pak Staf","email":"staf@example.org","role":"teacher"}`)
-	s.must(adminID, "POST /groups", `{"name":"Tata Usaha","kind":"department","members":[7]}`)
-	s.must(adminID, "POST /groups/2/join", `{"users":[7],"since":"2026-11-01"}`)
-	s.must(adminID, "POST /notes", `{"user_id":7,"first":"2026-11-23","code":"sick"}`)
+	s := world.NewSchool(t)
+	s.AssignDuty("counsellor")
+	s.Must(world.AdminID, "POST /users", `{"name":"Pak Staf","email":"staf@example.org","role":"teacher"}`)
+	s.Must(world.AdminID, "POST /groups", `{"name":"Tata Usaha","kind":"department","members":[7]}`)
+	s.Must(world.AdminID, "POST /groups/2/join", `{"users":[7],"since":"2026-11-01"}`)
+	s.Must(world.AdminID, "POST /notes", `{"user_id":7,"first":"2026-11-23","code":"sick"}`)
 
 	for _, path := range []string{
 		"/api/v1/days?user_id=7", "/api/v1/days?group_id=3", "/api/v1/notes?user_id=7", "/api/v1/notes/1",
-		"/api/v1/recap?group_id=3", "/groups/3", "/people/7/days/" + monday,
+		"/api/v1/recap?group_id=3", "/groups/3", "/people/7/days/" + world.Monday,
 	} {
-		s.want(s.do(teacherID, "GET", path, ""), http.StatusForbidden, "")
+		s.Want(s.Do(world.TeacherID, "GET", path, ""), http.StatusForbidden, "")
 	}
 	for path, pupil := range map[string]string{
 		"/api/v1/days": `"user_id":5`, "/api/v1/days?group_id=2": `"user_id":5`, "/api/v1/notes": "items",
 		"/api/v1/recap": "Citra", "/recap?group_id=2": "Citra", "/groups/2": "Citra", "/dashboard": "X-2",
 	} {
-		body := s.page(teacherID, path)
-		wantParts(t, body, pupil)
+		body := s.Page(world.TeacherID, path)
+		world.WantParts(t, body, pupil)
 		for _, staff := range []string{`"user_id":7`, "Pak Staf", "Tata Usaha"} {
 			if strings.Contains(body, staff) {
 				t.Errorf("%s has %s", path, staff)
@@ -52,13 +53,13 @@ func TestCounsellorInTheAuthorizationMatrix(t *testing.T) {
 	t.Parallel()
 	withDuty := func(post attendance.DutyKind) *matrix {
 		m, days := newMatrix(t), attendance.Dates{First: 20_779, Last: 20_781} // around monday
-		m.node.setUp(t, attendance.PutFact{Content: attendance.Duty{UserID: teacherID, Post: post, Dates: days}})
+		m.Node.SetUp(t, attendance.PutFact{Content: attendance.Duty{UserID: world.TeacherID, Post: post, Dates: days}})
 		return m
 	}
 	counsellor, principal := withDuty(attendance.CounsellorDuty), withDuty(attendance.PrincipalDuty)
-	column := caller{name: "the counsellor", kind: "teacher", user: teacherID}
+	column := caller{name: "the counsellor", kind: "teacher", user: world.TeacherID}
 	var opened []string
-	for _, route := range counsellor.routes() {
+	for _, route := range counsellor.Routes() {
 		p, reach := probes[route.Method+" "+route.Path], route.Reach[column.kind]
 		isAboutPeople := route.Subject != "nothing" && route.Subject != "self"
 		showsNobody := route.Subject == "people" && p.shows == ""
@@ -69,23 +70,23 @@ func TestCounsellorInTheAuthorizationMatrix(t *testing.T) {
 			if route.Method != http.MethodGet || reach == "none" {
 				return false
 			}
-			r := m.request(route, p, teacherID, citraID)
-			return r.StatusCode == http.StatusOK && strings.Contains(string(r.body), m.fill(p.shows, citraID))
+			r := m.request(route, p, world.TeacherID, world.CitraID)
+			return r.StatusCode == http.StatusOK && strings.Contains(string(r.Bytes), m.fill(p.shows, world.CitraID))
 		}
 		may := reads(principal) && reads(counsellor)
 		if may {
 			opened = append(opened, route.Path)
 		}
 		t.Run(route.Method+" "+route.Path, func(t *testing.T) {
-			counsellor.t = t
-			counsellor.cell(route, p, column, citraID, may)
+			counsellor.T = t
+			counsellor.cell(route, p, column, world.CitraID, may)
 			probed := p.path + p.body + p.shows
 			isAboutGroup := strings.Contains(probed, "{group}") || strings.Contains(probed, "{roll}")
 			if reach != "none" && !isAboutGroup {
-				counsellor.cell(route, p, column, adminID, false) // is of the staff
+				counsellor.cell(route, p, column, world.AdminID, false) // is of the staff
 			}
 		})
-		counsellor.t = t
+		counsellor.T = t
 	}
 	for _, path := range counsellorReads {
 		if !slices.Contains(opened, path) {

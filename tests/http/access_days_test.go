@@ -1,105 +1,80 @@
 package http_test
 
 import (
-	"bytes"
 	"fmt"
-	"net/http"
 	"strings"
 	"testing"
 
-	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
-// newTeacherID is the user of addTeacher.
-const newTeacherID = 7
-
-// addTeacher puts a second teacher in charge of a group from a day on.
-func (s school) addTeacher(group int, since string) {
-	s.t.Helper()
-	s.node.setUp(s.t, attendance.PutUser{Name: "Baru", Email: "baru@x.id", Role: attendance.Teacher, Active: new(true)})
-	s.token[newTeacherID] = signToken(bytes.Repeat([]byte{7}, 32), newTeacherID, 0, 0, s.clock.Now().AddDate(0, 0, 29))
-	s.must(adminID, fmt.Sprintf("POST /groups/%d/join", group),
-		fmt.Sprintf(`{"users":[7],"as_teachers":true,"since":%q}`, since))
-}
-
-// reveals reports whether a request succeeds, and its response has a text.
-func (s school) reveals(who int, request, body, text string) bool {
-	s.t.Helper()
-	method, path, _ := strings.Cut(request, " ")
-	r := s.do(who, method, path, body, "Accept-Language", "en")
-	if r.StatusCode/100 != 2 && r.StatusCode != http.StatusForbidden {
-		s.t.Fatalf("%s: %s", request, r.body)
-	}
-	return r.StatusCode/100 == 2 && bytes.Contains(r.body, []byte(text))
-}
-
 // wantRevealed checks reveals for the old and the new teacher.
-func (s school) wantRevealed(request, body, text, want string) {
-	s.t.Helper()
-	got := fmt.Sprint(s.reveals(teacherID, request, body, text), s.reveals(newTeacherID, request, body, text))
+func wantRevealed(s world.School, request, body, text, want string) {
+	s.T.Helper()
+	got := fmt.Sprint(s.Reveals(world.TeacherID, request, body, text), s.Reveals(world.NewTeacherID, request, body, text))
 	if got != want {
-		s.t.Errorf("%s %s has %q for the old and the new teacher: %s, want %s", request, body, text, got, want)
+		s.T.Errorf("%s %s has %q for the old and the new teacher: %s, want %s", request, body, text, got, want)
 	}
 }
 
 func TestPermissionsForADayFollowTheClassOfThatDay(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	s.addTeacher(2, "2026-11-01")
-	s.checkInAt("09:00", aniID, "in")
-	record := s.must(adminID, "GET /attendances", "").at("items").([]any)[0].(map[string]any)["id"]
-	s.must(adminID, "POST /notes", `{"user_id":3,"code":"sick","first":"2026-11-23","text":"demam"}`)
-	correct(`"code":"late"`)(s)
-	s.setClock(tuesday, "09:00")
-	s.must(adminID, "POST /groups/2/join", `{"users":[3],"since":"2026-11-24"}`)
+	s := world.NewSchool(t)
+	s.AddTeacher(2, "2026-11-01")
+	s.CheckInAt("09:00", world.AniID, "in")
+	record := s.Must(world.AdminID, "GET /attendances", "").At("items").([]any)[0].(map[string]any)["id"]
+	s.Must(world.AdminID, "POST /notes", `{"user_id":3,"code":"sick","first":"2026-11-23","text":"demam"}`)
+	world.Correct(`"code":"late"`)(s)
+	s.SetClock(world.Tuesday, "09:00")
+	s.Must(world.AdminID, "POST /groups/2/join", `{"users":[3],"since":"2026-11-24"}`)
 
 	const old, next, both, neither = "true false", "false true", "true true", "false false"
 	note := func(first, last string) string {
 		return fmt.Sprintf(`{"user_id":3,"code":"excused","first":%q,"last":%q}`, first, last)
 	}
 	for _, c := range []struct{ request, body, text, want string }{
-		{"GET /api/v1/days?user_id=3&date=" + monday, "", monday, old},
-		{"GET /api/v1/days?user_id=3&date=" + tuesday, "", tuesday, next},
-		{"GET /api/v1/days?user_id=3&from=" + monday + "&to=" + tuesday, "", monday, old},
-		{"GET /api/v1/days?date=" + monday, "", `"user_id":3`, old},
+		{"GET /api/v1/days?user_id=3&date=" + world.Monday, "", world.Monday, old},
+		{"GET /api/v1/days?user_id=3&date=" + world.Tuesday, "", world.Tuesday, next},
+		{"GET /api/v1/days?user_id=3&from=" + world.Monday + "&to=" + world.Tuesday, "", world.Monday, old},
+		{"GET /api/v1/days?date=" + world.Monday, "", `"user_id":3`, old},
 		{"GET /api/v1/notes", "", "demam", old},
 		{"GET /api/v1/notes?user_id=3", "", "demam", old},
 		{"GET /api/v1/notes/1", "", "demam", old},
-		{"GET /api/v1/corrections?date=" + monday, "", "kartu", old},
+		{"GET /api/v1/corrections?date=" + world.Monday, "", "kartu", old},
 		{"GET /api/v1/attendances", "", `"user_id":3`, old},
 		{"GET /api/v1/attendances?user_id=3", "", `"user_id":3`, old},
 		{fmt.Sprint("GET /api/v1/attendances/", record), "", `"user_id":3`, old},
 		{"GET /api/v1/users/3", "", "Ani", next},
-		{"GET /people/3/days/" + monday, "", "X-1", old},
-		{"GET /people/3/days/" + tuesday, "", "X-2", next},
-		{"GET /people/3/days/" + tuesday, "", "demam", neither},
-		{"GET /people/3/days/" + tuesday, "", "/days/" + monday, neither},
+		{"GET /people/3/days/" + world.Monday, "", "X-1", old},
+		{"GET /people/3/days/" + world.Tuesday, "", "X-2", next},
+		{"GET /people/3/days/" + world.Tuesday, "", "demam", neither},
+		{"GET /people/3/days/" + world.Tuesday, "", "/days/" + world.Monday, neither},
 		{"GET /recap?month=2026-11", "", "Ani", both},
-		{"GET /recap?month=2026-11", "", "/people/3/days/" + tuesday, next},
-		{"GET /api/v1/recap?view=report_card&from=" + monday + "&to=" + tuesday, "", `"late":1`, both},
+		{"GET /recap?month=2026-11", "", "/people/3/days/" + world.Tuesday, next},
+		{"GET /api/v1/recap?view=report_card&from=" + world.Monday + "&to=" + world.Tuesday, "", `"late":1`, both},
 
-		{"POST /api/v1/notes", note(monday, monday), "", old},
-		{"POST /api/v1/notes", note(tuesday, friday), "", next},
-		{"POST /api/v1/notes", note(monday, tuesday), "", neither},
+		{"POST /api/v1/notes", note(world.Monday, world.Monday), "", old},
+		{"POST /api/v1/notes", note(world.Tuesday, world.Friday), "", next},
+		{"POST /api/v1/notes", note(world.Monday, world.Tuesday), "", neither},
 		{"PATCH /api/v1/notes/1", `{"code":"excused"}`, "", old},
 		{"POST /api/v1/corrections", `{"user_id":3,"date":"2026-11-23","code":"sick","reason":"x"}`, "", old},
 		{"POST /api/v1/corrections", `{"user_id":3,"date":"2026-11-24","code":"sick","reason":"x"}`, "", next},
 	} {
-		s.wantRevealed(c.request, c.body, c.text, c.want)
+		wantRevealed(s, c.request, c.body, c.text, c.want)
 	}
 
-	streams := map[string]*subscriber{
-		monday: s.subscribe(teacherID, "topics=attendance"), tuesday: s.subscribe(newTeacherID, "topics=attendance"),
+	streams := map[string]*world.Subscriber{
+		world.Monday: s.Subscribe(world.TeacherID, "topics=attendance"), world.Tuesday: s.Subscribe(world.NewTeacherID, "topics=attendance"),
 	}
 	for _, stream := range streams {
-		stream.next("hello")
+		stream.Next("hello")
 	}
-	for _, day := range []string{monday, tuesday, monday} {
-		s.must(adminID, "POST /notes", note(day, day))
+	for _, day := range []string{world.Monday, world.Tuesday, world.Monday} {
+		s.Must(world.AdminID, "POST /notes", note(day, day))
 	}
-	for day, want := range map[string]int{monday: 2, tuesday: 1} {
+	for day, want := range map[string]int{world.Monday: 2, world.Tuesday: 1} {
 		for range want {
-			if got := fmt.Sprint(streams[day].next("event")["text"]); !strings.Contains(got, `"first":"`+day) {
+			if got := fmt.Sprint(streams[day].Next("event")["text"]); !strings.Contains(got, `"first":"`+day) {
 				t.Errorf("the teacher of %s has received %s", day, got)
 			}
 		}
@@ -108,13 +83,13 @@ func TestPermissionsForADayFollowTheClassOfThatDay(t *testing.T) {
 
 func TestTeacherWhoTakesOverGetsTheSchoolYearOfThePresentPupils(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	s.must(adminID, "POST /groups/1/join", `{"users":[3,4],"since":"2026-06-01"}`)
-	s.must(adminID, "POST /groups/1/join", `{"users":[2],"as_teachers":true,"since":"2026-06-01"}`)
-	s.setClock(tuesday, "09:00")
-	s.must(adminID, "POST /groups/1/join", `{"users":[4],"since":"2026-11-10","until":"2026-11-10"}`)
-	s.must(adminID, "PATCH /groups/1", `{"remove_teachers":[2]}`)
-	s.addTeacher(1, tuesday)
+	s := world.NewSchool(t)
+	s.Must(world.AdminID, "POST /groups/1/join", `{"users":[3,4],"since":"2026-06-01"}`)
+	s.Must(world.AdminID, "POST /groups/1/join", `{"users":[2],"as_teachers":true,"since":"2026-06-01"}`)
+	s.SetClock(world.Tuesday, "09:00")
+	s.Must(world.AdminID, "POST /groups/1/join", `{"users":[4],"since":"2026-11-10","until":"2026-11-10"}`)
+	s.Must(world.AdminID, "PATCH /groups/1", `{"remove_teachers":[2]}`)
+	s.AddTeacher(1, world.Tuesday)
 
 	const old, next, both = "true false", "false true", "true true"
 	for _, c := range []struct{ request, body, text, want string }{
@@ -136,32 +111,32 @@ func TestTeacherWhoTakesOverGetsTheSchoolYearOfThePresentPupils(t *testing.T) {
 		{"GET /api/v1/users/3", "", "Ani", next},
 		{"POST /api/v1/notes", `{"user_id":3,"code":"sick","first":"2026-11-24"}`, "", next},
 	} {
-		s.wantRevealed(c.request, c.body, c.text, c.want)
+		wantRevealed(s, c.request, c.body, c.text, c.want)
 	}
 
-	s.must(adminID, "DELETE /groups/1", "")
-	if !s.reveals(teacherID, "GET /recap?group_id=1&month=2026-10", "", "Budi") {
+	s.Must(world.AdminID, "DELETE /groups/1", "")
+	if !s.Reveals(world.TeacherID, "GET /recap?group_id=1&month=2026-10", "", "Budi") {
 		t.Error("the teacher has lost the sheet of an archived class")
 	}
 }
 
 func TestDayThatStaysWithTheOldClassStaysWithItsTeacher(t *testing.T) {
 	t.Parallel()
-	for _, change := range []step{
-		enter("POST /groups/2/join", `{"users":[3],"since":"2026-11-24"}`),
-		enter("PATCH /groups/2", `{"add_members":[3]}`),
-		enter("DELETE /groups/1", ""),
+	for _, change := range []world.Step{
+		world.Enter("POST /groups/2/join", `{"users":[3],"since":"2026-11-24"}`),
+		world.Enter("PATCH /groups/2", `{"add_members":[3]}`),
+		world.Enter("DELETE /groups/1", ""),
 	} {
-		s := newSchool(t)
-		s.addTeacher(2, "2026-11-01")
-		groupHours(2, laterDay)(s)
-		came(tuesday, "06:55")(s)
+		s := world.NewSchool(t)
+		s.AddTeacher(2, "2026-11-01")
+		world.GroupHours(2, world.LaterDay)(s)
+		world.Came(world.Tuesday, "06:55")(s)
 		change(s)
-		for _, day := range []string{tuesday, friday} {
-			s.setClock(day, "10:00")
+		for _, day := range []string{world.Tuesday, world.Friday} {
+			s.SetClock(day, "10:00")
 			const sick = `{"user_id":3,"date":"2026-11-24","code":"sick","reason":"x"}`
-			s.wantRevealed("GET /api/v1/days?user_id=3&date="+tuesday, "", tuesday, "true false")
-			s.wantRevealed("POST /api/v1/corrections", sick, "", "true false")
+			wantRevealed(s, "GET /api/v1/days?user_id=3&date="+world.Tuesday, "", world.Tuesday, "true false")
+			wantRevealed(s, "POST /api/v1/corrections", sick, "", "true false")
 		}
 	}
 }

@@ -9,12 +9,13 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 // knownBrowser returns the header of a browser in which a user has signed in before.
-func (w *world) knownBrowser(user int) []string {
-	w.t.Helper()
-	for _, c := range w.signIn(emails[user], testPassword).Cookies() {
+func knownBrowser(w *world.World, user int) []string {
+	w.T.Helper()
+	for _, c := range w.SignIn(world.Emails[user], world.TestPassword).Cookies() {
 		if c.Name == "hadir_browser" {
 			return []string{"Cookie", c.Name + "=" + c.Value}
 		}
@@ -22,55 +23,44 @@ func (w *world) knownBrowser(user int) []string {
 	return nil
 }
 
-// guesses sends n wrong passwords, and returns how many were checked.
-func (w *world) guesses(n int, login string, header ...string) (checked int) {
-	w.t.Helper()
-	for range n {
-		if w.signIn(login, "wrong", header...).StatusCode == http.StatusUnauthorized {
-			checked++
-		}
-	}
-	return checked
-}
-
 func TestOnePhoneCannotLockTheSchoolOut(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.clock.Freeze()
-	own, shared := w.knownBrowser(adminID), w.knownBrowser(aniID)
-	w.tokenOf(adminID)
+	w := world.New(t)
+	w.Clock.Freeze()
+	own, shared := knownBrowser(w, world.AdminID), knownBrowser(w, world.AniID)
+	w.TokenOf(world.AdminID)
 	for i := range 125 {
-		w.guesses(1, fmt.Sprint(i))
+		w.Guesses(1, fmt.Sprint(i))
 	}
-	w.guesses(2, emails[budiID]) // mistyped in a new browser
-	w.want(w.signIn(emails[budiID], testPassword), http.StatusOK, "")
+	w.Guesses(2, world.Emails[world.BudiID]) // mistyped in a new browser
+	w.Want(w.SignIn(world.Emails[world.BudiID], world.TestPassword), http.StatusOK, "")
 
-	if n := w.guesses(20, emails[adminID]); n != 3 {
+	if n := w.Guesses(20, world.Emails[world.AdminID]); n != 3 {
 		t.Errorf("%d guesses were checked beyond the limit of the address", n)
 	}
-	w.want(w.signIn(emails[adminID], testPassword), http.StatusTooManyRequests, "rate_limited")
-	w.want(w.signIn(emails[adminID], testPassword, shared...), http.StatusOK, "")
-	w.guesses(20, emails[adminID], shared...)
-	w.want(w.signIn(emails[adminID], testPassword, own...), http.StatusOK, "")
+	w.Want(w.SignIn(world.Emails[world.AdminID], world.TestPassword), http.StatusTooManyRequests, "rate_limited")
+	w.Want(w.SignIn(world.Emails[world.AdminID], world.TestPassword, shared...), http.StatusOK, "")
+	w.Guesses(20, world.Emails[world.AdminID], shared...)
+	w.Want(w.SignIn(world.Emails[world.AdminID], world.TestPassword, own...), http.StatusOK, "")
 	const change = `{"password":"rahasia banget","current_password":"rahasia"}`
-	w.want(w.do(adminID, "POST", "/api/v1/users/1/password", change), http.StatusOK, "")
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/users/1/password", change), http.StatusOK, "")
 }
 
 func TestMoreNamesOrCookiesGiveNoMoreGuesses(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.clock.Freeze()
-	w.node.setUp(t, attendance.PutUser{UserID: aniID, Identifiers: []attendance.Identifier{{Kind: attendance.NIS, Value: "77"}}})
-	ani := emails[aniID]
-	old, budi, citra := w.knownBrowser(aniID), w.knownBrowser(budiID), w.knownBrowser(citraID)
-	forged := []string{"Cookie", "hadir_browser=" + w.tokenOf(aniID)}
+	w := world.New(t)
+	w.Clock.Freeze()
+	w.Node.SetUp(t, attendance.PutUser{UserID: world.AniID, Identifiers: []attendance.Identifier{{Kind: attendance.NIS, Value: "77"}}})
+	ani := world.Emails[world.AniID]
+	old, budi, citra := knownBrowser(w, world.AniID), knownBrowser(w, world.BudiID), knownBrowser(w, world.CitraID)
+	forged := []string{"Cookie", "hadir_browser=" + w.TokenOf(world.AniID)}
 	_, cookie, _ := strings.Cut(old[1], "=")
-	w.want(w.do(0, "GET", "/api/v1/session", "", "Authorization", "Bearer "+cookie), http.StatusUnauthorized, "")
-	w.node.setUp(t, attendance.BumpSignInEpoch{UserID: aniID})
+	w.Want(w.Do(0, "GET", "/api/v1/session", "", "Authorization", "Bearer "+cookie), http.StatusUnauthorized, "")
+	w.Node.SetUp(t, attendance.BumpSignInEpoch{UserID: world.AniID})
 	for name, checked := range map[string]int{
-		"names and a forged cookie":    w.guesses(8, ani) + w.guesses(8, "77") + w.guesses(8, ani, forged...),
-		"spellings of an unknown name": w.guesses(8, "x@y") + w.guesses(8, "X@y"),
-		"old and foreign cookies":      w.guesses(8, ani, old...) + w.guesses(8, ani, budi...) + w.guesses(8, ani, citra...),
+		"names and a forged cookie":    w.Guesses(8, ani) + w.Guesses(8, "77") + w.Guesses(8, ani, forged...),
+		"spellings of an unknown name": w.Guesses(8, "x@y") + w.Guesses(8, "X@y"),
+		"old and foreign cookies":      w.Guesses(8, ani, old...) + w.Guesses(8, ani, budi...) + w.Guesses(8, ani, citra...),
 	} {
 		if checked != 10 {
 			t.Errorf("%s: %d guesses were checked", name, checked)
@@ -80,9 +70,9 @@ func TestMoreNamesOrCookiesGiveNoMoreGuesses(t *testing.T) {
 
 func TestWholeSchoolSignsInFromOneAddress(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.clock.Freeze()
-	hash, err := hashPassword()
+	w := world.New(t)
+	w.Clock.Freeze()
+	hash, err := world.HashPassword()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -94,13 +84,13 @@ func TestWholeSchoolSignsInFromOneAddress(t *testing.T) {
 		})
 	}
 	for some := range slices.Chunk(all, attendance.MaxCommands) {
-		w.node.setUpAll(t, some...)
+		w.Node.SetUpAll(t, some...)
 	}
 	for i := range pupils {
-		w.clock.Advance(5 * time.Minute / pupils)
+		w.Clock.Advance(5 * time.Minute / pupils)
 		if i%5 == 0 {
-			w.want(w.signIn(fmt.Sprint(i, "@x"), "mistyped"), http.StatusUnauthorized, "")
+			w.Want(w.SignIn(fmt.Sprint(i, "@x"), "mistyped"), http.StatusUnauthorized, "")
 		}
-		w.want(w.signIn(fmt.Sprint(i, "@x"), testPassword), http.StatusOK, "")
+		w.Want(w.SignIn(fmt.Sprint(i, "@x"), world.TestPassword), http.StatusOK, "")
 	}
 }

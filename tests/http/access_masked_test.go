@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 const (
@@ -13,48 +15,48 @@ const (
 
 func TestCardAndPINAreWholeOnlyForThoseWhoManageThem(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	stream := s.subscribe(adminID, "")
-	stream.next("hello")
-	s.must(adminID, "PATCH /users/5", "{"+wholeBadges+"}")
-	s.must(adminID, "POST /groups", `{"name":"Pramuka","kind":"department","members":[5],"teachers":[2]}`)
+	s := world.NewSchool(t)
+	stream := s.Subscribe(world.AdminID, "")
+	stream.Next("hello")
+	s.Must(world.AdminID, "PATCH /users/5", "{"+wholeBadges+"}")
+	s.Must(world.AdminID, "POST /groups", `{"name":"Pramuka","kind":"department","members":[5],"teachers":[2]}`)
 
-	wantParts(t, fmt.Sprint(stream.next("event")["text"]), maskedBadges)
-	wantAbsent(t, s.page(adminID, "/admin/audit"), "0563537489", "66551")
+	world.WantParts(t, fmt.Sprint(stream.Next("event")["text"]), maskedBadges)
+	world.WantAbsent(t, s.Page(world.AdminID, "/admin/audit"), "0563537489", "66551")
 	want := func(who int, request, part string) {
 		t.Helper()
-		wantParts(t, string(s.must(who, request, "").body), part)
+		world.WantParts(t, string(s.Must(who, request, "").Bytes), part)
 	}
-	want(adminID, "GET /logs", maskedBadges)
-	want(adminID, "GET /users", wholeBadges)
-	want(citraID, "GET /users/5", wholeBadges)
-	want(citraID, "GET /session", wholeBadges)
+	want(world.AdminID, "GET /logs", maskedBadges)
+	want(world.AdminID, "GET /users", wholeBadges)
+	want(world.CitraID, "GET /users/5", wholeBadges)
+	want(world.CitraID, "GET /session", wholeBadges)
 
 	// The teacher of the club cannot confirm a guess either.
 	searches := []string{"GET /users?q=66551", "GET /users?identifier=card:0563537489"}
-	want(teacherID, "GET /users", maskedBadges)
-	want(teacherID, "GET /users/5", maskedBadges)
+	want(world.TeacherID, "GET /users", maskedBadges)
+	want(world.TeacherID, "GET /users/5", maskedBadges)
 	for _, request := range searches {
-		want(teacherID, request, `"items":[]`)
+		want(world.TeacherID, request, `"items":[]`)
 	}
 
-	s.must(adminID, "PATCH /groups/2", `{"add_teachers":[2]}`)
+	s.Must(world.AdminID, "PATCH /groups/2", `{"add_teachers":[2]}`)
 	for _, request := range append(searches, "GET /users/5") {
-		want(teacherID, request, wholeBadges)
+		want(world.TeacherID, request, wholeBadges)
 	}
 }
 
 func TestMaskedCardAndPINAreNeverStored(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	s.must(adminID, "PATCH /users/5", "{"+wholeBadges+"}")
+	s := world.NewSchool(t)
+	s.Must(world.AdminID, "PATCH /users/5", "{"+wholeBadges+"}")
 
 	for _, change := range [][2]string{
 		{"PATCH /users/5", `{"name":"Citra Dewi",` + maskedBadges + "}"},
 		{"PATCH /users/5", "{" + maskedBadges + "}"},
 		{"PUT /users/5/identifiers/machine_pin", `{"value":"******"}`},
 	} {
-		wantParts(t, string(s.must(adminID, change[0], change[1]).body), "Citra Dewi", wholeBadges)
+		world.WantParts(t, string(s.Must(world.AdminID, change[0], change[1]).Bytes), "Citra Dewi", wholeBadges)
 	}
 
 	for request, body := range map[string]string{
@@ -62,8 +64,8 @@ func TestMaskedCardAndPINAreNeverStored(t *testing.T) {
 		"PUT /users/4/identifiers/machine_pin": `{"value":"******"}`,
 		"POST /users":                          `{"name":"Dewi","role":"student",` + maskedBadges + "}",
 	} {
-		r := s.send(adminID, request, body)
-		s.want(r, http.StatusBadRequest, "invalid_body")
-		wantParts(t, string(r.body), "is masked")
+		r := s.Send(world.AdminID, request, body)
+		s.Want(r, http.StatusBadRequest, "invalid_body")
+		world.WantParts(t, string(r.Bytes), "is masked")
 	}
 }

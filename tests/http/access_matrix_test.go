@@ -17,29 +17,9 @@ import (
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/tests/http/world"
 	"github.com/hadir-school/hadir/ui"
 )
-
-// routeInfo is a row of the route table.
-type routeInfo struct {
-	auth.Route
-	Subject string
-	Reach   map[string]string // by kind of caller
-}
-
-// Public reports whether the route needs no sign-in.
-func (r routeInfo) Public() bool { return r.Access.Public() }
-
-func (w *world) routes() (table []routeInfo) {
-	for _, r := range w.api.Routes() {
-		info := routeInfo{Route: r, Subject: r.Access.Subject.String(), Reach: make(map[string]string)}
-		for kind := range access.Kinds {
-			info.Reach[kind.String()] = r.Access.Reach[kind].String()
-		}
-		table = append(table, info)
-	}
-	return table
-}
 
 // relation is the relation of a request's subject to the caller.
 type relation string
@@ -76,45 +56,29 @@ type subject struct {
 	user int
 }
 
-// Devices, as users of the harness: of each scope one for all people, and one for a group.
-const (
-	deviceID       = -1
-	groupDeviceID  = -2
-	displayID      = -3
-	groupDisplayID = -4
-	kioskID        = -5
-	gateID         = -6
-)
-
-// scriptID is an API token of the administrator, as a user of the harness.
-const scriptID = -7
-
 // guardianID is a device that has opened Ani's link, as a user of the matrix.
 const guardianID = -8
 
 var columns = []caller{
-	{name: "a guest", kind: "guest", about: []subject{{groupMember, aniID}, {foreign, citraID}}},
-	{name: "a student", kind: "student", user: aniID, about: []subject{{own, aniID}, {groupMember, budiID}, {foreign, citraID}}},
-	{name: "a teacher", kind: "teacher", user: teacherID, about: []subject{{own, teacherID}, {groupMember, aniID}, {foreign, citraID}}},
-	{name: "an admin", kind: "admin", user: adminID, about: []subject{{own, adminID}, {groupMember, aniID}, {foreign, citraID}}},
-	{name: "an API token", kind: "admin", user: scriptID, about: []subject{{own, adminID}, {foreign, citraID}}},
-	{name: "a device", kind: "device", user: deviceID, about: []subject{{groupMember, aniID}, {foreign, citraID}}},
-	{name: "a device of a group", kind: "device", user: groupDeviceID, about: []subject{{groupMember, aniID}, {foreign, citraID}}, maxReach: "group"},
-	{name: "a display", kind: "display", user: displayID, about: []subject{{groupMember, aniID}, {foreign, citraID}}},
-	{name: "a display of a group", kind: "display", user: groupDisplayID, about: []subject{{groupMember, aniID}, {foreign, citraID}}, maxReach: "group"},
-	{name: "a kiosk", kind: "kiosk", user: kioskID, about: []subject{{groupMember, aniID}, {foreign, citraID}}},
-	{name: "a gate screen", kind: "gate", user: gateID, about: []subject{{groupMember, aniID}, {foreign, citraID}}},
+	{name: "a guest", kind: "guest", about: []subject{{groupMember, world.AniID}, {foreign, world.CitraID}}},
+	{name: "a student", kind: "student", user: world.AniID, about: []subject{{own, world.AniID}, {groupMember, world.BudiID}, {foreign, world.CitraID}}},
+	{name: "a teacher", kind: "teacher", user: world.TeacherID, about: []subject{{own, world.TeacherID}, {groupMember, world.AniID}, {foreign, world.CitraID}}},
+	{name: "an admin", kind: "admin", user: world.AdminID, about: []subject{{own, world.AdminID}, {groupMember, world.AniID}, {foreign, world.CitraID}}},
+	{name: "an API token", kind: "admin", user: world.ScriptID, about: []subject{{own, world.AdminID}, {foreign, world.CitraID}}},
+	{name: "a device", kind: "device", user: world.DeviceID, about: []subject{{groupMember, world.AniID}, {foreign, world.CitraID}}},
+	{name: "a device of a group", kind: "device", user: world.GroupDeviceID, about: []subject{{groupMember, world.AniID}, {foreign, world.CitraID}}, maxReach: "group"},
+	{name: "a display", kind: "display", user: world.DisplayID, about: []subject{{groupMember, world.AniID}, {foreign, world.CitraID}}},
+	{name: "a display of a group", kind: "display", user: world.GroupDisplayID, about: []subject{{groupMember, world.AniID}, {foreign, world.CitraID}}, maxReach: "group"},
+	{name: "a kiosk", kind: "kiosk", user: world.KioskID, about: []subject{{groupMember, world.AniID}, {foreign, world.CitraID}}},
+	{name: "a gate screen", kind: "gate", user: world.GateID, about: []subject{{groupMember, world.AniID}, {foreign, world.CitraID}}},
 	{
 		name: "a guardian", kind: "guardian", user: guardianID,
-		about: []subject{{own, aniID}, {groupMember, budiID}, {foreign, citraID}},
+		about: []subject{{own, world.AniID}, {groupMember, world.BudiID}, {foreign, world.CitraID}},
 	},
 }
 
-// groupOf is the class of each person, and the one that the teacher teaches.
-var groupOf = map[int]int{teacherID: 1, aniID: 1, budiID: 1, citraID: 2}
-
 // lessonTeacher is the teacher of the lesson in each class.
-var lessonTeacher = map[int]uint64{1: teacherID, 2: adminID}
+var lessonTeacher = map[int]uint64{1: world.TeacherID, 2: world.AdminID}
 
 // probe is the request of a route. Placeholders are replaced by data of the subject: {user} is the
 // id, {name} the name, {record}, {key} and {at} id, key and time of the check-in, {group} the class,
@@ -133,11 +97,9 @@ type probe struct {
 // deviceKey is the key under which each device has checked the subject in.
 const deviceKey = "01930000-0000-7000-8000-00000000020{user}"
 
-const formMedia = "application/x-www-form-urlencoded"
+const cancelledLesson = "state=cancelled&subject=IPA&lesson_from=09:00&lesson_until=10:00&date=" + world.Monday
 
-const cancelledLesson = "state=cancelled&subject=IPA&lesson_from=09:00&lesson_until=10:00&date=" + monday
-
-const personDay = "/people/{user}/days/" + monday
+const personDay = "/people/{user}/days/" + world.Monday
 
 const (
 	notePhoto   = "/notes/{user}/photo"
@@ -151,7 +113,7 @@ var (
 
 // button returns the probe of a form that callers cannot send about themselves.
 func button(path, body string) probe {
-	return probe{path: path, body: body, media: formMedia, noOwn: true, want: []int{http.StatusSeeOther}}
+	return probe{path: path, body: body, media: world.FormMedia, noOwn: true, want: []int{http.StatusSeeOther}}
 }
 
 // probes has a probe for each route that is about people or has variables, by method and path.
@@ -159,12 +121,12 @@ var probes = map[string]probe{
 	"POST /api/v1/note-batches": {body: `{"user_ids":[{user}],"first":"2026-11-23","code":"sick"}`, noOwn: true},
 
 	"POST /groups/{id}/notes/choose": {
-		path: "/groups/{group}/notes/choose", body: "choose=none", media: formMedia, noOwn: true,
+		path: "/groups/{group}/notes/choose", body: "choose=none", media: world.FormMedia, noOwn: true,
 	},
 	"GET /groups/{id}/notes":  {path: "/groups/{group}/notes", noOwn: true},
-	"POST /groups/{id}/notes": button("/groups/{group}/notes", "code=sick&pick.{user}=on&first="+monday),
+	"POST /groups/{id}/notes": button("/groups/{group}/notes", "code=sick&pick.{user}=on&first="+world.Monday),
 	"GET /note-batches":       {shows: `name="pick.{user}.`, noOwn: true},
-	"POST /note-batches":      button("/note-batches", "code=sick&pick.{user}=on&first="+monday),
+	"POST /note-batches":      button("/note-batches", "code=sick&pick.{user}=on&first="+world.Monday),
 	"GET /note-batches/{id}":  {path: "/note-batches/{batch}"},
 	"POST /note-batches/{id}": button("/note-batches/{batch}", "state=approved&seq=999"),
 	"GET /notes/{id}/slip":    {path: "/notes/{user}/slip"},
@@ -176,23 +138,23 @@ var probes = map[string]probe{
 	"GET /notes/{id}/photo":           {path: notePhoto},
 	"GET /notes/{id}/photo.jpg":       {path: notePhoto + ".jpg", want: noPhoto},
 	"POST /notes/{id}/photo/remove": {
-		path: notePhoto + "/remove", body: "x=1", media: formMedia,
+		path: notePhoto + "/remove", body: "x=1", media: world.FormMedia,
 		want: []int{http.StatusNotFound, http.StatusSeeOther},
 	},
-	"POST /notes/{id}/photo": {path: notePhoto, body: photoForm(nil), media: photoMedia, want: noImage},
+	"POST /notes/{id}/photo": {path: notePhoto, body: world.PhotoForm(nil), media: world.PhotoMedia, want: noImage},
 
 	"GET /family/{id}/notes/{note}/photo":     {path: childsPhoto, want: noPhoto},
 	"GET /family/{id}/notes/{note}/photo.jpg": {path: childsPhoto + ".jpg", want: noPhoto},
 	"POST /family/{id}/notes/{note}/photo": {
-		path: childsPhoto, body: photoForm(nil), media: photoMedia, want: noPhoto,
+		path: childsPhoto, body: world.PhotoForm(nil), media: world.PhotoMedia, want: noPhoto,
 	},
 	"POST /family/{id}/notes/{note}/photo/remove": {
-		path: childsPhoto + "/remove", body: "x=1", media: formMedia, want: noPhoto,
+		path: childsPhoto + "/remove", body: "x=1", media: world.FormMedia, want: noPhoto,
 	},
 
-	"POST /people/{id}/sent-home":              button("/people/{user}/sent-home", "first="+monday),
+	"POST /people/{id}/sent-home":              button("/people/{user}/sent-home", "first="+world.Monday),
 	"POST /people/{id}/days/{date}/departures": button(personDay+"/departures", "form=permit"),
-	"POST /people/{id}/days/{date}/notes/end":  button(personDay+"/notes/end", "id={user}&seq=999&last="+tuesday),
+	"POST /people/{id}/days/{date}/notes/end":  button(personDay+"/notes/end", "id={user}&seq=999&last="+world.Tuesday),
 
 	"GET /undo/{id}":                 {path: "/undo/{roll}", noOwn: true},
 	"POST /undo/{id}":                button("/undo/{roll}", "confirmed=true"),
@@ -228,9 +190,9 @@ var probes = map[string]probe{
 	"DELETE /api/v1/users/{id}/sessions":                         {path: "/api/v1/users/{user}/sessions"},
 	"GET /api/v1/users/{id}/sessions":                            {path: "/api/v1/users/{user}/sessions"},
 	"DELETE /api/v1/users/{id}/sessions/{session}":               {path: "/api/v1/users/{user}/sessions/1"},
-	"POST /account/password":                                     {body: passwordForm("rahasia", "rahasia banget", "rahasia banget"), media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /sign-out/everywhere":                                  {media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /account/sessions":                                     {body: "session=1", media: formMedia, want: []int{http.StatusSeeOther}},
+	"POST /account/password":                                     {body: world.PasswordForm("rahasia", "rahasia banget", "rahasia banget"), media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /sign-out/everywhere":                                  {media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /account/sessions":                                     {body: "session=1", media: world.FormMedia, want: []int{http.StatusSeeOther}},
 	"GET /api/v1/groups":                                         {shows: `"name":"X-{group}"`, noOwn: true},
 	"POST /api/v1/groups":                                        {body: `{"name":"X-3","kind":"class"}`},
 	"GET /api/v1/groups/{id}":                                    {path: "/api/v1/groups/{group}", noOwn: true},
@@ -249,8 +211,8 @@ var probes = map[string]probe{
 	"POST /api/v1/queue/import":                                  {body: `{"entries":["bmV3"]}`},
 	"POST /api/v1/reports":                                       {body: `{"date":"2026-11-23"}`},
 	"POST /api/v1/imports":                                       {body: "name,email,role\nDewi,dewi@sekolah.test,student\n", media: "text/csv"},
-	"GET /api/v1/jobs/{job}":                                     {path: "/api/v1/jobs/" + jobID},
-	"GET /api/v1/jobs/{job}/result":                              {path: "/api/v1/jobs/" + jobID + "/result"},
+	"GET /api/v1/jobs/{job}":                                     {path: "/api/v1/jobs/" + world.JobID},
+	"GET /api/v1/jobs/{job}/result":                              {path: "/api/v1/jobs/" + world.JobID + "/result"},
 	"GET /api/v1/backup":                                         {want: []int{http.StatusServiceUnavailable}},
 	"POST /api/v1/restore":                                       {body: "HADIRBK1", media: "application/octet-stream", want: []int{http.StatusConflict}},
 	"POST /api/v1/export/reset":                                  {body: `{"target":"x"}`, want: []int{http.StatusNotFound}},
@@ -267,24 +229,24 @@ var probes = map[string]probe{
 	"GET /groups/{id}":         {path: "/groups/{group}", noOwn: true},
 	"GET /groups/{id}/members": {path: "/groups/{group}/members", noOwn: true},
 	"GET /wall/counts":         {shows: "X-{group}", noOwn: true},
-	"POST /wall":               {body: "code=123456", media: formMedia, want: []int{http.StatusUnauthorized}},
-	"POST /check-in":           {body: "type=out&key=" + key1, media: formMedia},
+	"POST /wall":               {body: "code=123456", media: world.FormMedia, want: []int{http.StatusUnauthorized}},
+	"POST /check-in":           {body: "type=out&key=" + world.Key1, media: world.FormMedia},
 	"POST /sign-in": {
-		body: "login=ani@sekolah.test&password=rahasia", media: formMedia, want: []int{http.StatusSeeOther},
+		body: "login=ani@sekolah.test&password=rahasia", media: world.FormMedia, want: []int{http.StatusSeeOther},
 	},
-	"POST /sign-out":                     {media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/servers/add":            button("", "current_password="+testPassword),
-	"POST /admin/servers/cancel":         {media: formMedia, want: []int{http.StatusSeeOther}},
+	"POST /sign-out":                     {media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/servers/add":            button("", "current_password="+world.TestPassword),
+	"POST /admin/servers/cancel":         {media: world.FormMedia, want: []int{http.StatusSeeOther}},
 	"GET /admin/servers/{server}/remove": {path: "/admin/servers/n3-cc/remove"},
 	"POST /admin/servers/find": {
-		body: "address=10.0.0.3", media: formMedia, want: []int{http.StatusSeeOther},
+		body: "address=10.0.0.3", media: world.FormMedia, want: []int{http.StatusSeeOther},
 	},
 	"POST /admin/servers/{server}/remove": {
-		path: "/admin/servers/n3-cc/remove", media: formMedia, want: []int{http.StatusSeeOther},
+		path: "/admin/servers/n3-cc/remove", media: world.FormMedia, want: []int{http.StatusSeeOther},
 	},
 
-	"POST /cluster/transfer": {media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /cluster/demo":     {body: "node=n2&act=kill", media: formMedia, want: []int{http.StatusSeeOther}},
+	"POST /cluster/transfer": {media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /cluster/demo":     {body: "node=n2&act=kill", media: world.FormMedia, want: []int{http.StatusSeeOther}},
 	"GET /assets/{name}":     {path: "/assets/icon.0.svg"},
 
 	"GET /check-in":                    {shows: `datetime="{at}"`},
@@ -296,22 +258,22 @@ var probes = map[string]probe{
 	"POST /admin/params/wider-rights":  button("", "wider_rights=no"),
 	"POST /admin/checklist/staff":      button("", "staff_attendance=no"),
 
-	"GET /admin/cards/{id}/print":          {path: printPage},
-	"POST /admin/cards/{id}/print":         button(printPage, ""),
-	"POST /admin/cards/{id}/print/replace": button(printPage+"/replace?user_id=3", ""),
+	"GET /admin/cards/{id}/print":          {path: world.PrintPage},
+	"POST /admin/cards/{id}/print":         button(world.PrintPage, ""),
+	"POST /admin/cards/{id}/print/replace": button(world.PrintPage+"/replace?user_id=3", ""),
 	"POST /admin/cards/print":              button("", ""),
 	"POST /admin/links":                    button("", ""),
 	"POST /admin/groups/heads":             button("", "head.2=2"),
 	"GET /people/{id}/card":                {path: "/people/{user}/card", noOwn: true},
 	"POST /people/{id}/card":               button("/people/{user}/card", ""),
-	"POST /people/{id}/password":           {path: "/people/{user}/password", media: formMedia, noOwn: true},
+	"POST /people/{id}/password":           {path: "/people/{user}/password", media: world.FormMedia, noOwn: true},
 	"POST /admin/barcodes":                 button("", "admit=true"),
 	"GET /kiosk/assets/{name}":             {path: "/kiosk/assets/app.0.js", want: []int{http.StatusNotFound}},
 
-	"POST /admin/gateway":         button("", gatewayForm),
-	"POST /admin/gateway/arrived": {body: "arrived=yes&shape=0", media: formMedia, want: []int{http.StatusConflict}},
+	"POST /admin/gateway":         button("", world.GatewayForm),
+	"POST /admin/gateway/arrived": {body: "arrived=yes&shape=0", media: world.FormMedia, want: []int{http.StatusConflict}},
 	"POST /admin/gateway/delete":  button("", "delete=gateway"),
-	"POST /admin/gateway/trial":   {body: "phone=081234567890", media: formMedia, want: []int{http.StatusConflict}},
+	"POST /admin/gateway/trial":   {body: "phone=081234567890", media: world.FormMedia, want: []int{http.StatusConflict}},
 	"GET /api/v1/gateway":         {want: []int{http.StatusNotFound}},
 	"PUT /api/v1/gateway":         {body: `{"url":"http://127.0.0.1:1/?to={phone}&text={text}"}`},
 	"POST /api/v1/gateway/trial":  {body: `{"phone":"081234567890"}`, want: []int{http.StatusConflict}},
@@ -323,13 +285,13 @@ var probes = map[string]probe{
 	"POST /api/v1/notices/answer":  {body: `{"user_id":{user},"date":"2026-11-23","act":"told"}`, noOwn: true},
 	"GET /desk/messages":           {shows: `id="notice-{user}"`, noOwn: true},
 	"POST /desk/messages/send":     button("", "ids={user}"),
-	"POST /people/{id}/messages":   button("/people/{user}/messages", "act=told&session=1&back=/desk&date="+monday),
+	"POST /people/{id}/messages":   button("/people/{user}/messages", "act=told&session=1&back=/desk&date="+world.Monday),
 	"POST /desk/messages/discard":  button("", "ids={user}"),
 
-	"GET /api/v1/users/{id}/guardian-link":  {path: linkPath, noOwn: true, want: []int{http.StatusNotFound}},
-	"POST /api/v1/users/{id}/guardian-link": {path: linkPath, noOwn: true},
+	"GET /api/v1/users/{id}/guardian-link":  {path: world.LinkPath, noOwn: true, want: []int{http.StatusNotFound}},
+	"POST /api/v1/users/{id}/guardian-link": {path: world.LinkPath, noOwn: true},
 	"DELETE /api/v1/users/{id}/guardian-link/lock": {
-		path: linkPath + "/lock", noOwn: true, want: []int{http.StatusNotFound},
+		path: world.LinkPath + "/lock", noOwn: true, want: []int{http.StatusNotFound},
 	},
 
 	"GET /groups/{id}/links":                         {path: "/groups/{group}/links", noOwn: true},
@@ -337,35 +299,35 @@ var probes = map[string]probe{
 	"POST /groups/{id}/links/replace":                button("/groups/{group}/links/replace?user_id={user}", ""),
 	"GET /groups/{id}/links/replace-all":             {path: "/groups/{group}/links/replace-all", noOwn: true},
 	"POST /groups/{id}/links/replace-all":            button("/groups/{group}/links/replace-all", ""),
-	"GET /admin/cards/{id}/print/replace-all":        {path: printPage + "/replace-all"},
-	"POST /admin/cards/{id}/print/replace-all":       button(printPage+"/replace-all", ""),
+	"GET /admin/cards/{id}/print/replace-all":        {path: world.PrintPage + "/replace-all"},
+	"POST /admin/cards/{id}/print/replace-all":       button(world.PrintPage+"/replace-all", ""),
 	"POST /api/v1/groups/{id}/printed-cards/replace": {path: "/api/v1/groups/1/printed-cards/replace"},
 	"POST /api/v1/groups/{id}/guardian-links/replace": {
 		path: "/api/v1/groups/{group}/guardian-links/replace", noOwn: true,
 	},
 	"POST /groups/{id}/links/unlock": {
-		path: "/groups/{group}/links/unlock", body: "user_id={user}", media: formMedia, noOwn: true,
+		path: "/groups/{group}/links/unlock", body: "user_id={user}", media: world.FormMedia, noOwn: true,
 		want: []int{http.StatusSeeOther, http.StatusNotFound}, // only Ani has a link
 	},
 
-	"GET /family":      {path: "/family?k=" + anisLink.Code(), want: []int{http.StatusSeeOther}},
-	"POST /family":     {body: "digits=7890&k=" + anisLink.Code(), media: formMedia, want: []int{http.StatusSeeOther}},
+	"GET /family":      {path: "/family?k=" + world.AnisLink.Code(), want: []int{http.StatusSeeOther}},
+	"POST /family":     {body: "digits=7890&k=" + world.AnisLink.Code(), media: world.FormMedia, want: []int{http.StatusSeeOther}},
 	"GET /family/{id}": {path: "/family/{user}"},
-	"POST /family/ask": {body: "phone=081234567890", media: formMedia, want: []int{http.StatusConflict}},
+	"POST /family/ask": {body: "phone=081234567890", media: world.FormMedia, want: []int{http.StatusConflict}},
 	"GET /family/key":  {want: []int{http.StatusNotFound, http.StatusSeeOther, http.StatusTooManyRequests}},
-	"POST /family/key": {body: "k=1-a", media: formMedia, want: []int{http.StatusNotFound, http.StatusSeeOther}},
+	"POST /family/key": {body: "k=1-a", media: world.FormMedia, want: []int{http.StatusNotFound, http.StatusSeeOther}},
 
-	"POST /family/sign-out":   {media: formMedia, want: []int{http.StatusSeeOther}},
+	"POST /family/sign-out":   {media: world.FormMedia, want: []int{http.StatusSeeOther}},
 	"GET /family/{id}/report": {path: "/family/{user}/report"},
 	"POST /family/{id}/report": {
-		path: "/family/{user}/report", body: tiles("sick", monday), media: formMedia,
+		path: "/family/{user}/report", body: world.Tiles("sick", world.Monday), media: world.FormMedia,
 		want: []int{http.StatusSeeOther},
 	},
 	"POST /family/{id}/arrivals": {
-		path: "/family/{user}/arrivals", body: "arrivals=stop", media: formMedia, want: []int{http.StatusSeeOther},
+		path: "/family/{user}/arrivals", body: "arrivals=stop", media: world.FormMedia, want: []int{http.StatusSeeOther},
 	},
 	"POST /family/{id}/withdraw": {
-		path: "/family/{user}/withdraw", body: "delete=none", media: formMedia, want: []int{http.StatusBadRequest},
+		path: "/family/{user}/withdraw", body: "delete=none", media: world.FormMedia, want: []int{http.StatusBadRequest},
 	},
 
 	"GET /guide/{page}":               {path: "/guide/cards"},
@@ -373,7 +335,7 @@ var probes = map[string]probe{
 
 	"GET /api/v1/days": {shows: `"user_id":{user},`, noOwn: true},
 	"DELETE /api/v1/schedules/{id}/versions/{since}": {path: "/api/v1/schedules/2/versions/1970-01-02"},
-	"POST /api/v1/schedules":                         {body: `{"name":"A",` + weekFrom(monday, usualDay) + `}`},
+	"POST /api/v1/schedules":                         {body: `{"name":"A",` + world.WeekFrom(world.Monday, world.UsualDay) + `}`},
 	"GET /api/v1/schedules/{id}":                     {path: "/api/v1/schedules/2"},
 	"PATCH /api/v1/schedules/{id}":                   {path: "/api/v1/schedules/2", body: `{}`},
 	"DELETE /api/v1/schedules/{id}":                  {path: "/api/v1/schedules/2"},
@@ -413,28 +375,28 @@ var probes = map[string]probe{
 	"POST /api/v1/duties":        {body: `{"user_id":2,"kind":"principal","first":"2026-11-23"}`},
 	"GET /api/v1/duties/{id}":    {path: "/api/v1/duties/1"},
 	"PATCH /api/v1/duties/{id}":  {path: "/api/v1/duties/1", body: `{}`},
-	"POST /api/v1/places":        {body: campus},
+	"POST /api/v1/places":        {body: world.Campus},
 	"GET /api/v1/places/{id}":    {path: "/api/v1/places/1"},
 	"PATCH /api/v1/places/{id}":  {path: "/api/v1/places/1", body: `{}`},
 	"DELETE /api/v1/places/{id}": {path: "/api/v1/places/1"},
 	"DELETE /api/v1/duties/{id}": {path: "/api/v1/duties/1"},
 	"GET /api/v1/lessons":        {shows: `"group_id":{group},`, noOwn: true},
 	"POST /api/v1/lessons": {
-		body: lessonBody(`"group_id":{group},"teacher_id":{teacher},"state":"cancelled"`), noOwn: true,
+		body: world.LessonBody(`"group_id":{group},"teacher_id":{teacher},"state":"cancelled"`), noOwn: true,
 	},
 	"GET /api/v1/lessons/{id}":    {path: "/api/v1/lessons/{group}", noOwn: true},
 	"PATCH /api/v1/lessons/{id}":  {path: "/api/v1/lessons/{group}", body: `{}`, noOwn: true},
 	"DELETE /api/v1/lessons/{id}": {path: "/api/v1/lessons/{group}", noOwn: true},
-	"PUT /api/v1/bells":           {body: usualBells},
+	"PUT /api/v1/bells":           {body: world.UsualBells},
 
 	"POST /admin/bells":            button("", "bell_start=07:00&bell_minutes=40&bell_count=8&pick.0=on"),
 	"POST /admin/bells/periods":    button("", "periods.0=1+07:00-07:40"),
 	"POST /account/nickname":       button("", "nickname=Bu+Dewi"),
-	"POST /admin/people/selection": {body: "do=move&pick.3=on", media: formMedia},
-	"POST /admin/people/leavers":   {body: "pick.3=on&last_day=2099-07-12", media: formMedia},
-	"POST /admin/people/returns":   {body: "pick.3=on&since=2099-07-12", media: formMedia},
-	"POST /admin/people/removal":   {body: "pick.99=on", media: formMedia},
-	"POST /admin/people/move":      {body: "class=2&pick.3=on&first_day=2099-07-12", media: formMedia},
+	"POST /admin/people/selection": {body: "do=move&pick.3=on", media: world.FormMedia},
+	"POST /admin/people/leavers":   {body: "pick.3=on&last_day=2099-07-12", media: world.FormMedia},
+	"POST /admin/people/returns":   {body: "pick.3=on&since=2099-07-12", media: world.FormMedia},
+	"POST /admin/people/removal":   {body: "pick.99=on", media: world.FormMedia},
+	"POST /admin/people/move":      {body: "class=2&pick.3=on&first_day=2099-07-12", media: world.FormMedia},
 
 	"POST /api/v1/users/{id}/remove": {path: "/api/v1/users/{user}/remove", want: []int{http.StatusConflict}},
 
@@ -443,17 +405,17 @@ var probes = map[string]probe{
 	"GET /lessons/new":           {path: "/lessons/new?group_id=2"},
 	"POST /lessons/new":          button("/lessons/new?group_id=2", cancelledLesson),
 	"GET /lessons/{id}":          {path: "/lessons/{group}", noOwn: true},
-	"POST /lessons/{id}":         {path: "/lessons/{group}", body: "all=1", media: formMedia, noOwn: true},
-	"POST /lessons/{id}/delete":  button("/lessons/{group}/delete", "delete=1&date="+monday),
+	"POST /lessons/{id}":         {path: "/lessons/{group}", body: "all=1", media: world.FormMedia, noOwn: true},
+	"POST /lessons/{id}/delete":  button("/lessons/{group}/delete", "delete=1&date="+world.Monday),
 
 	// The matrix has no club, so the form of a meeting leads to that of a lesson.
-	"GET /meetings/new":  {path: "/meetings/new?group_id=2&date=" + monday, want: []int{http.StatusSeeOther}},
+	"GET /meetings/new":  {path: "/meetings/new?group_id=2&date=" + world.Monday, want: []int{http.StatusSeeOther}},
 	"POST /meetings/new": button("/meetings/new?group_id=2", cancelledLesson),
 	"GET /meetings/{id}": {path: "/meetings/{group}", noOwn: true, want: []int{http.StatusSeeOther}},
 	"POST /meetings/{id}": { // Only a permitted caller is told what the form lacks.
-		path: "/meetings/{group}", body: "seq=1", media: formMedia, noOwn: true, want: []int{http.StatusBadRequest},
+		path: "/meetings/{group}", body: "seq=1", media: world.FormMedia, noOwn: true, want: []int{http.StatusBadRequest},
 	},
-	"POST /meetings/{id}/delete": button("/meetings/{group}/delete", "delete=1&group_id={group}&date="+monday),
+	"POST /meetings/{id}/delete": button("/meetings/{group}/delete", "delete=1&group_id={group}&date="+world.Monday),
 	"GET /groups/{id}/meetings":  {path: "/groups/{group}/meetings", noOwn: true},
 
 	"GET /teaching/journal": {path: "/teaching/journal?group_id={group}", noOwn: true},
@@ -466,7 +428,7 @@ var probes = map[string]probe{
 
 	"GET /api/v1/at-risk":        {path: "/api/v1/at-risk?all=true", shows: `"user_id":{user},`, noOwn: true},
 	"GET /api/v1/weeks":          {path: "/api/v1/weeks", shows: `"group_id":{group},`, noOwn: true},
-	"PUT /api/v1/at-risk/limits": {body: lowLimits},
+	"PUT /api/v1/at-risk/limits": {body: world.LowLimits},
 	"GET /at-risk":               {path: "/at-risk?all=true", shows: `id="pupil-{user}"`, noOwn: true},
 	"GET /weeks":                 {shows: `<option value="{group}"`, noOwn: true},
 	"GET /pupils":                {path: "/pupils?q={name}", shows: `id="pupil-{user}"`, noOwn: true},
@@ -494,7 +456,7 @@ var probes = map[string]probe{
 
 	"POST /admin/home": button("", "way=closed"),
 	"POST /admin/home/address": {
-		body: "public_address=a.example", media: formMedia, want: []int{http.StatusConflict},
+		body: "public_address=a.example", media: world.FormMedia, want: []int{http.StatusConflict},
 	},
 	"POST /admin/address":        button("", "method=http&domain=a.sch.id"),
 	"POST /admin/address/delete": button("", "delete=domain"),
@@ -511,13 +473,13 @@ var probes = map[string]probe{
 
 	"POST /api/v1/closings": {body: `{"month":"2026-10"}`, want: []int{http.StatusConflict}},
 	"POST /recap": {
-		path: "/recap?month=2026-10&group_id=1", media: formMedia, body: "reason=x", want: []int{http.StatusConflict},
+		path: "/recap?month=2026-10&group_id=1", media: world.FormMedia, body: "reason=x", want: []int{http.StatusConflict},
 	},
 
 	"GET /month-end/{month}":        {path: "/month-end/2026-11"},
 	"GET /month-end/{month}/sheets": {path: "/month-end/2026-10/sheets", want: []int{http.StatusSeeOther}},
 	"GET /month-end/{month}/excel":  {path: "/month-end/2026-10/excel", want: []int{http.StatusNotFound}},
-	"POST /month-end/{month}":       {path: "/month-end/2026-10", media: formMedia, want: []int{http.StatusConflict}},
+	"POST /month-end/{month}":       {path: "/month-end/2026-10", media: world.FormMedia, want: []int{http.StatusConflict}},
 
 	"GET /groups/{id}/stand-in":         {path: "/groups/1/stand-in"},
 	"POST /groups/{id}/stand-in":        button("/groups/2/stand-in", "user_id=2&first=2026-11-23&last=2026-11-23"),
@@ -534,86 +496,86 @@ var probes = map[string]probe{
 	"GET /groups/{id}/roll-call":  {path: "/groups/{group}/roll-call", noOwn: true},
 	"GET /groups/{id}/class-list": {path: "/groups/{group}/class-list", noOwn: true},
 	"GET /groups/{id}/practice":   {path: "/groups/{group}/practice", noOwn: true},
-	"POST /groups/{id}/practice":  {path: "/groups/{group}/practice", body: "all=1", media: formMedia, noOwn: true},
+	"POST /groups/{id}/practice":  {path: "/groups/{group}/practice", body: "all=1", media: world.FormMedia, noOwn: true},
 	"POST /groups/{id}/roll-call": { // The matrix has no school day; only a permitted caller is told that.
-		path: "/groups/{group}/roll-call", body: "was.3=&session=1&date=" + monday, media: formMedia, noOwn: true,
+		path: "/groups/{group}/roll-call", body: "was.3=&session=1&date=" + world.Monday, media: world.FormMedia, noOwn: true,
 		want: []int{http.StatusBadRequest},
 	},
 	"POST /groups/{id}/arrivals": {
-		path: "/groups/{group}/arrivals", body: "user_id=3&date=" + monday, media: formMedia, noOwn: true,
+		path: "/groups/{group}/arrivals", body: "user_id=3&date=" + world.Monday, media: world.FormMedia, noOwn: true,
 		want: []int{http.StatusBadRequest},
 	},
-	"POST /notes/{id}":        {path: "/notes/{user}", body: "state=withdrawn&seq=999", media: formMedia},
-	"POST /people/{id}/notes": button("/people/{user}/notes", "code=sick&first="+monday),
+	"POST /notes/{id}":        {path: "/notes/{user}", body: "state=withdrawn&seq=999", media: world.FormMedia},
+	"POST /people/{id}/notes": button("/people/{user}/notes", "code=sick&first="+world.Monday),
 	"POST /people/{id}/check-in": {
-		path: "/people/{user}/check-in", body: "type=out&date=" + monday, media: formMedia,
+		path: "/people/{user}/check-in", body: "type=out&date=" + world.Monday, media: world.FormMedia,
 	},
 	"GET /people/{id}/days/{date}":              {path: personDay},
 	"GET /people/{id}/days/{date}/slip":         {path: personDay + "/slip"},
 	"GET /people/{id}/days/{date}/slip/sheet":   {path: personDay + "/slip/sheet"},
 	"POST /people/{id}/days/{date}/arrival":     button(personDay+"/arrival", "then=back"),
 	"POST /people/{id}/days/{date}/slip":        button(personDay+"/slip", "text=x"),
-	"POST /people/{id}/days/{date}/notes":       button(personDay+"/notes", tiles("sick", monday)),
+	"POST /people/{id}/days/{date}/notes":       button(personDay+"/notes", world.Tiles("sick", world.Monday)),
 	"POST /people/{id}/days/{date}/corrections": button(personDay+"/corrections", "reason=x"),
-	"POST /history":                             button("", tiles("sick", monday)),
+	"POST /history":                             button("", world.Tiles("sick", world.Monday)),
 	"POST /desk/hours": { // a day off
-		body:  "name=A&session=1&start=07:00&tolerance=5&absent_from=08:00&end=12:00&date=" + monday,
-		media: formMedia, want: []int{http.StatusBadRequest},
+		body:  "name=A&session=1&start=07:00&tolerance=5&absent_from=08:00&end=12:00&date=" + world.Monday,
+		media: world.FormMedia, want: []int{http.StatusBadRequest},
 	},
 	"POST /desk/hours/delete":   button("", "delete=1"),
-	"POST /admin/duties":        button("", "user_id=2&kind=principal&first="+monday),
+	"POST /admin/duties":        button("", "user_id=2&kind=principal&first="+world.Monday),
 	"POST /admin/places":        button("", "name=Kampus&radius_m=100&corners=-6.2,106.8"),
 	"POST /admin/places/delete": button("", "delete=1"),
 	"POST /admin/aside":         button("", "aside=kiosk"),
 	"POST /admin/new-rules":     button("", ""),
-	"POST /admin/first-day":     button("", "counts_from="+tuesday),
+	"POST /admin/first-day":     button("", "counts_from="+world.Tuesday),
 	"POST /admin/leavers":       button("", ""),
-	"POST /admin/duties/fill":   button("", "teacher.principal=2&first.principal="+monday),
+	"POST /admin/duties/fill":   button("", "teacher.principal=2&first.principal="+world.Monday),
 	"POST /admin/duties/end":    button("", "end=1"),
 	"POST /admin/duties/delete": button("", "delete=1"),
 	// The school has no second principal.
-	"POST /admin/duties/vice": {media: formMedia, body: "id=1", want: []int{409}},
+	"POST /admin/duties/vice": {media: world.FormMedia, body: "id=1", want: []int{409}},
 
 	"POST /admin/clock": button("", "now=2026-11-23T07:00&confirmed=yes"),
 	// No check-in has a time in the span, and no time correction is proposed.
 	"POST /admin/clock/suggest": {
-		media: formMedia, body: "dated_from=2026-11-20T07:00&dated_until=2026-11-20T08:00", want: []int{400},
+		media: world.FormMedia, body: "dated_from=2026-11-20T07:00&dated_until=2026-11-20T08:00", want: []int{400},
 	},
-	"POST /admin/clock/leave": {media: formMedia, body: "offer=1", want: []int{409}},
-	"POST /admin/clock/shift": {media: formMedia, body: "offer=1&really=2026-11-20T07:00", want: []int{409}},
-	"POST /admin/clock/count": {media: formMedia, body: "offer=1&really=2026-11-20T07:00", want: []int{409}},
+	"POST /admin/clock/leave": {media: world.FormMedia, body: "offer=1", want: []int{409}},
+	"POST /admin/clock/shift": {media: world.FormMedia, body: "offer=1&really=2026-11-20T07:00", want: []int{409}},
+	"POST /admin/clock/count": {media: world.FormMedia, body: "offer=1&really=2026-11-20T07:00", want: []int{409}},
 
 	"POST /admin/restored/done":     button("", ""),
 	"POST /admin/restored":          button("", ""),
 	"POST /admin/backups/now":       button("", ""),
 	"POST /admin/backups/folder":    button("", "node=n1&dir=/mnt/usb"),
-	"POST /admin/backups/file":      button("", "node=n1&file="+backupName),
-	"POST /admin/address/authority": button("", "version=7&current_password="+testPassword),
-	"POST /admin/backups/sheet":     button("", "current_password="+testPassword),
+	"POST /admin/backups/file":      button("", "node=n1&file="+world.BackupName),
+	"POST /admin/address/authority": button("", "version=7&current_password="+world.TestPassword),
+	"POST /admin/backups/sheet":     button("", "current_password="+world.TestPassword),
 
-	"POST /gate":               {body: "code=123456", media: formMedia, want: []int{http.StatusUnauthorized}},
-	"POST /kiosk":              {body: "code=123456", media: formMedia, want: []int{http.StatusUnauthorized}},
+	"POST /gate":               {body: "code=123456", media: world.FormMedia, want: []int{http.StatusUnauthorized}},
+	"POST /kiosk":              {body: "code=123456", media: world.FormMedia, want: []int{http.StatusUnauthorized}},
 	"POST /kiosk/cards":        {body: `{"type":"in","card":"7"}`},
-	"POST /kiosk/reader":       {body: "card=7", media: formMedia, want: []int{http.StatusBadRequest}},
-	"POST /admin/cards/reader": {body: "card=7", media: formMedia, want: []int{http.StatusBadRequest}},
+	"POST /kiosk/reader":       {body: "card=7", media: world.FormMedia, want: []int{http.StatusBadRequest}},
+	"POST /admin/cards/reader": {body: "card=7", media: world.FormMedia, want: []int{http.StatusBadRequest}},
 	"GET /admin/cards/{id}":    {path: "/admin/cards/1"},
 	"POST /admin/cards/{id}":   button("/admin/cards/1?user_id=3", "card=7"),
 	"GET /desk/cards/{id}":     {path: "/desk/cards/1", want: []int{http.StatusNotFound}},
-	"POST /desk/cards/{id}":    {path: "/desk/cards/1", body: "user_id=3", media: formMedia, want: []int{http.StatusNotFound}},
+	"POST /desk/cards/{id}":    {path: "/desk/cards/1", body: "user_id=3", media: world.FormMedia, want: []int{http.StatusNotFound}},
 
 	"GET /admin/machines":               {want: []int{http.StatusSeeOther}},
 	"POST /admin/machines":              button("", "name=Lobi&serial=A1"),
 	"GET /admin/machines/{id}":          {path: "/admin/machines/1", want: []int{http.StatusNotFound}},
-	"POST /admin/machines/{id}":         {path: "/admin/machines/1", body: "decision=accept", media: formMedia, want: []int{http.StatusNotFound}},
+	"POST /admin/machines/{id}":         {path: "/admin/machines/1", body: "decision=accept", media: world.FormMedia, want: []int{http.StatusNotFound}},
 	"POST /api/v1/machines/{id}/bundle": {path: "/api/v1/machines/1/bundle", body: `{"decision":"accept"}`, want: []int{http.StatusNotFound}},
 
-	"POST /admin/machines/{id}/files":  noMachine("/admin/machines/1/files", onlyFile(usbLine), uploadMedia),
+	"POST /admin/machines/{id}/files":  noMachine("/admin/machines/1/files", world.OnlyFile(usbLine), world.UploadMedia),
 	"POST /api/v1/machines/{id}/files": noMachine("/api/v1/machines/1/files", usbLine, "text/csv"),
-	"GET /admin/machine-files/{job}":   noMachine("/admin/machine-files/"+jobID, "", ""),
-	"POST /admin/machine-files/{job}":  noMachine("/admin/machine-files/"+jobID, "apply=on", formMedia),
+	"GET /admin/machine-files/{job}":   noMachine("/admin/machine-files/"+world.JobID, "", ""),
+	"POST /admin/machine-files/{job}":  noMachine("/admin/machine-files/"+world.JobID, "apply=on", world.FormMedia),
 
-	"POST /admin/machines/{id}/address":     noMachine("/admin/machines/1/address", "address=10.0.0.1", formMedia),
-	"POST /admin/machines/{id}/read-again":  noMachine("/admin/machines/1/read-again", "address=", formMedia),
+	"POST /admin/machines/{id}/address":     noMachine("/admin/machines/1/address", "address=10.0.0.1", world.FormMedia),
+	"POST /admin/machines/{id}/read-again":  noMachine("/admin/machines/1/read-again", "address=", world.FormMedia),
 	"PUT /api/v1/machines/{id}/address":     noMachine("/api/v1/machines/1/address", `{"address":"10.0.0.1"}`, ""),
 	"POST /api/v1/machines/{id}/read-again": noMachine("/api/v1/machines/1/read-again", "", ""),
 
@@ -624,54 +586,54 @@ var probes = map[string]probe{
 	"GET /dashboard/changed":           {counts: true},
 	"GET /records/totals":              {counts: true},
 	"GET /reviews":                     {shows: `datetime="{at}"`},
-	"POST /reviews":                    {body: "seqs={record}&decision=reject", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /reviews/{seq}":              {path: "/reviews/{record}", body: "key=" + key1 + "&decision=reject&note=no", media: formMedia, want: []int{http.StatusSeeOther}},
+	"POST /reviews":                    {body: "seqs={record}&decision=reject", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /reviews/{seq}":              {path: "/reviews/{record}", body: "key=" + world.Key1 + "&decision=reject&note=no", media: world.FormMedia, want: []int{http.StatusSeeOther}},
 	"GET /online":                      {shows: `>{name}</`},
 	"GET /online/list":                 {shows: `>{name}</`},
-	"POST /admin/people":               {body: "name=Dewi&email=dewi@sekolah.test&role=student", media: formMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/people":               {body: "name=Dewi&email=dewi@sekolah.test&role=student", media: world.FormMedia, want: []int{http.StatusSeeOther}},
 	"GET /admin/people/{id}":           {path: "/admin/people/{user}"},
-	"POST /admin/people/{id}":          {path: "/admin/people/{user}", body: "name=Dewi&email=dewi@sekolah.test&role=student", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/people/{id}/sessions": {path: "/admin/people/{user}/sessions", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/people/{id}/erase":    {path: "/admin/people/{user}/erase", body: "confirmed=on", media: formMedia, want: []int{http.StatusConflict}},
-	"POST /admin/people/{id}/active":   {path: "/admin/people/{user}/active", body: "active=true", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/people/{id}/class":    {path: "/admin/people/3/class", body: "class=2&on=2099-07-12", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/schedule":             {body: weekForm, media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/schedule/{id}/delete": {path: "/admin/schedule/1/delete", body: "delete=1970-01-02", media: formMedia, want: []int{http.StatusConflict}},
-	"POST /admin/calendar":             {body: "name=A&first=2026-12-25", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/calendar/delete":      {body: "delete=1", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/calendar/preview":     {body: calendarUpload(holidays), media: uploadMedia},
-	"POST /admin/calendar/import":      {media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/promotion":            {body: "to.1=2&on=2099-07-12", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/promotion/strays":     {body: "pick.3=on", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/promotion/undo":       {body: "pick.1=on", media: formMedia, want: []int{http.StatusConflict}},
-	"POST /admin/people/import":        {body: upload("name,email,role\nDewi,dewi@sekolah.test,student\n"), media: uploadMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/people/{id}":          {path: "/admin/people/{user}", body: "name=Dewi&email=dewi@sekolah.test&role=student", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/people/{id}/sessions": {path: "/admin/people/{user}/sessions", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/people/{id}/erase":    {path: "/admin/people/{user}/erase", body: "confirmed=on", media: world.FormMedia, want: []int{http.StatusConflict}},
+	"POST /admin/people/{id}/active":   {path: "/admin/people/{user}/active", body: "active=true", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/people/{id}/class":    {path: "/admin/people/3/class", body: "class=2&on=2099-07-12", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/schedule":             {body: world.WeekForm, media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/schedule/{id}/delete": {path: "/admin/schedule/1/delete", body: "delete=1970-01-02", media: world.FormMedia, want: []int{http.StatusConflict}},
+	"POST /admin/calendar":             {body: "name=A&first=2026-12-25", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/calendar/delete":      {body: "delete=1", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/calendar/preview":     {body: world.CalendarUpload(world.Holidays), media: world.UploadMedia},
+	"POST /admin/calendar/import":      {media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/promotion":            {body: "to.1=2&on=2099-07-12", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/promotion/strays":     {body: "pick.3=on", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/promotion/undo":       {body: "pick.1=on", media: world.FormMedia, want: []int{http.StatusConflict}},
+	"POST /admin/people/import":        {body: world.Upload("name,email,role\nDewi,dewi@sekolah.test,student\n"), media: world.UploadMedia, want: []int{http.StatusSeeOther}},
 	"GET /n/{node}/api/v1/cluster":     {path: "/n/n1/api/v1/cluster"},
-	"GET /admin/imports/{job}":         {path: "/admin/imports/" + jobID, want: []int{http.StatusNotFound}},
-	"POST /admin/imports/{job}":        {path: "/admin/imports/" + jobID, media: formMedia, want: []int{http.StatusNotFound}},
-	"GET /admin/imports/{job}/slips":   {path: "/admin/imports/" + jobID + "/slips", want: []int{http.StatusNotFound}},
-	"POST /admin/groups":               {body: "name=X-3&kind=class", media: formMedia, want: []int{http.StatusSeeOther}},
+	"GET /admin/imports/{job}":         {path: "/admin/imports/" + world.JobID, want: []int{http.StatusNotFound}},
+	"POST /admin/imports/{job}":        {path: "/admin/imports/" + world.JobID, media: world.FormMedia, want: []int{http.StatusNotFound}},
+	"GET /admin/imports/{job}/slips":   {path: "/admin/imports/" + world.JobID + "/slips", want: []int{http.StatusNotFound}},
+	"POST /admin/groups":               {body: "name=X-3&kind=class", media: world.FormMedia, want: []int{http.StatusSeeOther}},
 	"GET /admin/groups/{id}":           {path: "/admin/groups/1"},
-	"POST /admin/groups/{id}":          {path: "/admin/groups/1", body: "name=X-3&kind=class", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/groups/{id}/leave":    {path: "/admin/groups/1/leave", body: "as=member&pick.3=on", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/params":               {body: paramsForm, media: formMedia, want: []int{http.StatusConflict}}, // without the version of a page
-	"POST /admin/queue/act":            {body: "act=retry_all", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/queue/parked":         {body: "target=x&all=yes", media: formMedia, want: []int{http.StatusNotFound}},
-	"POST /admin/queue/skip":           {body: "hook=x&seq=1", media: formMedia, want: []int{http.StatusNotFound}},
-	"POST /admin/export/act":           {body: "target=x&act=verify", media: formMedia, want: []int{http.StatusNotFound}},
-	"POST /admin/tokens":               {body: "name=gate", media: formMedia},
-	"POST /admin/tokens/{id}/revoke":   {path: "/admin/tokens/1/revoke", media: formMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/groups/{id}":          {path: "/admin/groups/1", body: "name=X-3&kind=class", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/groups/{id}/leave":    {path: "/admin/groups/1/leave", body: "as=member&pick.3=on", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/params":               {body: world.ParamsForm, media: world.FormMedia, want: []int{http.StatusConflict}}, // without the version of a page
+	"POST /admin/queue/act":            {body: "act=retry_all", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/queue/parked":         {body: "target=x&all=yes", media: world.FormMedia, want: []int{http.StatusNotFound}},
+	"POST /admin/queue/skip":           {body: "hook=x&seq=1", media: world.FormMedia, want: []int{http.StatusNotFound}},
+	"POST /admin/export/act":           {body: "target=x&act=verify", media: world.FormMedia, want: []int{http.StatusNotFound}},
+	"POST /admin/tokens":               {body: "name=gate", media: world.FormMedia},
+	"POST /admin/tokens/{id}/revoke":   {path: "/admin/tokens/1/revoke", media: world.FormMedia, want: []int{http.StatusSeeOther}},
 
-	"POST /desk/hours/close":           button("", "closure=A&date="+monday),
+	"POST /desk/hours/close":           button("", "closure=A&date="+world.Monday),
 	"GET /admin/calendar/entries/{id}": {path: "/admin/calendar/entries/1"},
 	"POST /admin/calendar/entries/{id}": { // without the version of a page
-		path: "/admin/calendar/entries/1", body: "name=A&first=2026-12-25", media: formMedia,
+		path: "/admin/calendar/entries/1", body: "name=A&first=2026-12-25", media: world.FormMedia,
 		want: []int{http.StatusConflict},
 	},
 	"POST /admin/groups/{id}/delete": { // The class has pupils.
-		path: "/admin/groups/1/delete", media: formMedia, want: []int{http.StatusConflict},
+		path: "/admin/groups/1/delete", media: world.FormMedia, want: []int{http.StatusConflict},
 	},
 	"POST /admin/groups/{id}/join": {
-		path: "/admin/groups/1/join", body: "as=member&who=citra@sekolah.test&others.5=stay", media: formMedia,
+		path: "/admin/groups/1/join", body: "as=member&who=citra@sekolah.test&others.5=stay", media: world.FormMedia,
 		want: []int{http.StatusSeeOther},
 	},
 }
@@ -679,55 +641,55 @@ var probes = map[string]probe{
 // matrix is a world in which each person has checked in once, at a different time, and offline so
 // that there are reviews.
 type matrix struct {
-	*world
+	*world.World
 	record, key, at map[int]string
 	roll            map[int]string // by group
 }
 
 func newMatrix(t *testing.T) *matrix {
 	t.Helper()
-	w := newWorld(t, withJob, withOwnHTTPS)
-	m := &matrix{world: w, record: make(map[int]string), key: make(map[int]string), at: make(map[int]string)}
+	w := world.New(t, withJob, world.WithOwnHTTPS)
+	m := &matrix{World: w, record: make(map[int]string), key: make(map[int]string), at: make(map[int]string)}
 	// Sign tokens here: a sign-in hashes a password, and many cells need a new world.
 	var signIns []attendance.Body
-	for user := range emails {
+	for user := range world.Emails {
 		signIns = append(signIns, attendance.ListSignIn{
 			UserID: uint64(user), ID: 1, Issued: attendance.DayMillis, Expires: attendance.MaxMillis,
 		})
-		m.token[user] = signToken(bytes.Repeat([]byte{7}, 32), uint64(user), 0, 0, m.clock.Now().Add(time.Hour))
+		m.Token[user] = world.SignToken(bytes.Repeat([]byte{7}, 32), uint64(user), 0, 0, m.Clock.Now().Add(time.Hour))
 	}
-	m.node.setUpAll(t, signIns...)
-	for _, user := range []int{deviceID, groupDeviceID} {
-		m.token[user] = fmt.Sprint("hd1.", user)
-		hash := sha256.Sum256([]byte(m.token[user]))
-		m.node.setUp(t, attendance.PutToken{Name: "gate", Hash: hash[:]})
+	m.Node.SetUpAll(t, signIns...)
+	for _, user := range []int{world.DeviceID, world.GroupDeviceID} {
+		m.Token[user] = fmt.Sprint("hd1.", user)
+		hash := sha256.Sum256([]byte(m.Token[user]))
+		m.Node.SetUp(t, attendance.PutToken{Name: "gate", Hash: hash[:]})
 	}
-	for user, groups := range map[int][]uint64{displayID: nil, groupDisplayID: {1}} {
-		m.token[user] = fmt.Sprint("hd1.", user)
-		hash := sha256.Sum256([]byte(m.token[user]))
-		m.node.setUp(t, attendance.PutToken{Name: "hall", Hash: hash[:], Groups: groups, Scope: attendance.DisplayScope})
+	for user, groups := range map[int][]uint64{world.DisplayID: nil, world.GroupDisplayID: {1}} {
+		m.Token[user] = fmt.Sprint("hd1.", user)
+		hash := sha256.Sum256([]byte(m.Token[user]))
+		m.Node.SetUp(t, attendance.PutToken{Name: "hall", Hash: hash[:], Groups: groups, Scope: attendance.DisplayScope})
 	}
-	m.pairKiosk()
-	m.pairAs(gateID, attendance.GateScope)
-	m.newAPIToken()
-	for _, user := range []int{adminID, teacherID, aniID, budiID, citraID} {
-		m.clock.Advance(time.Second)
+	m.PairKiosk()
+	m.PairAs(world.GateID, attendance.GateScope)
+	m.NewAPIToken()
+	for _, user := range []int{world.AdminID, world.TeacherID, world.AniID, world.BudiID, world.CitraID} {
+		m.Clock.Advance(time.Second)
 		m.key[user] = fmt.Sprintf("01930000-0000-7000-8000-0000000001%02d", user)
-		r := m.checkInAtLevel5(user, m.key[user], `{"type":"in","offline":true,"client_time":"2026-01-05T06:58:13.902+07:00"}`)
-		m.want(r, http.StatusCreated, "")
-		m.record[user], m.at[user] = fmt.Sprint(r.at("attendance.id")), fmt.Sprint(r.at("attendance.timestamp"))
+		r := m.CheckInAtLevel5(user, m.key[user], `{"type":"in","offline":true,"client_time":"2026-01-05T06:58:13.902+07:00"}`)
+		m.Want(r, http.StatusCreated, "")
+		m.record[user], m.at[user] = fmt.Sprint(r.At("attendance.id")), fmt.Sprint(r.At("attendance.timestamp"))
 	}
-	for _, user := range []int{aniID, citraID} {
-		for _, device := range []int{deviceID, groupDeviceID} {
-			m.want(m.checkIn(device, m.fill(deviceKey, user), fmt.Sprintf(`{"type":"in","user_id":%d}`, user)), http.StatusConflict, "")
+	for _, user := range []int{world.AniID, world.CitraID} {
+		for _, device := range []int{world.DeviceID, world.GroupDeviceID} {
+			m.Want(m.CheckIn(device, m.fill(deviceKey, user), fmt.Sprintf(`{"type":"in","user_id":%d}`, user)), http.StatusConflict, "")
 		}
 	}
 	// From now on one device is limited to a group, and must not see its earlier check-ins of others.
-	m.node.setUp(t, attendance.PutToken{TokenID: 2, Name: "gate", Groups: []uint64{1}})
-	m.node.setUpAll(t, matrixFacts()...)
+	m.Node.SetUp(t, attendance.PutToken{TokenID: 2, Name: "gate", Groups: []uint64{1}})
+	m.Node.SetUpAll(t, matrixFacts()...)
 	m.roll = make(map[int]string)
 	for group := 1; group <= 2; group++ {
-		m.roll[group] = fmt.Sprint(m.do(adminID, "GET", fmt.Sprint("/api/v1/roll-calls/", group), "").at("seq"))
+		m.roll[group] = fmt.Sprint(m.Do(world.AdminID, "GET", fmt.Sprint("/api/v1/roll-calls/", group), "").At("seq"))
 	}
 	var outside []attendance.Body
 	for user := range m.at { // for the page of doubts
@@ -735,7 +697,7 @@ func newMatrix(t *testing.T) *matrix {
 			UserID: uint64(user), Kind: attendance.In, Location: attendance.Location{Known: true}, Place: attendance.Outside,
 		})
 	}
-	m.node.setUpAll(t, outside...)
+	m.Node.SetUpAll(t, outside...)
 	return m
 }
 
@@ -747,9 +709,9 @@ func matrixFacts() (all []attendance.Body) {
 	contents := []attendance.Content{
 		schedule, schedule, attendance.Assignment{ScheduleID: 1, DayRange: day.Onwards()},
 		attendance.SpecialDay{Name: "A", Dates: dates},
-		attendance.Duty{UserID: teacherID, Post: attendance.FrontDeskDuty, Dates: attendance.Dates{First: day - 1, Last: day - 1}},
+		attendance.Duty{UserID: world.TeacherID, Post: attendance.FrontDeskDuty, Dates: attendance.Dates{First: day - 1, Last: day - 1}},
 		attendance.Duty{
-			UserID: teacherID, Post: attendance.StandInDuty, Dates: attendance.Dates{First: day - 1, Last: day - 1},
+			UserID: world.TeacherID, Post: attendance.StandInDuty, Dates: attendance.Dates{First: day - 1, Last: day - 1},
 			Cover: attendance.Cover{GroupID: 2, RunsClass: true}, // It has ended, so it grants nothing.
 		},
 		attendance.RollCall{GroupID: 1, Day: day, Session: 1}, attendance.RollCall{GroupID: 2, Day: day, Session: 1},
@@ -766,9 +728,9 @@ func matrixFacts() (all []attendance.Body) {
 	})
 
 	var retractions []attendance.Content // Each is an open item.
-	for user := uint64(adminID); user <= citraID; user++ {
+	for user := uint64(world.AdminID); user <= world.CitraID; user++ {
 		n := attendance.Notice{Code: attendance.Absent, State: attendance.NoticeSent, Due: 1, Expires: 1}
-		n.NoticeKey = attendance.NoticeKey{UserID: user, Day: day, Session: 1, About: n.Code, Phone: anisPhone}
+		n.NoticeKey = attendance.NoticeKey{UserID: user, Day: day, Session: 1, About: n.Code, Phone: world.AnisPhone}
 		failed := n
 		failed.Retracts, failed.Code = true, 0
 		failed.State = attendance.NoticeFailed
@@ -776,29 +738,29 @@ func matrixFacts() (all []attendance.Body) {
 
 		contents = append(contents, n,
 			attendance.EarlierTotals{UserID: user, Dates: attendance.Dates{First: day - 326, Last: day - 300}},
-			attendance.Guardian{UserID: user, Name: "A", Phone: anisPhone},
+			attendance.Guardian{UserID: user, Name: "A", Phone: world.AnisPhone},
 			attendance.Note{UserID: user, Dates: dates, Code: attendance.Sick, State: attendance.Requested},
 			attendance.Correction{UserID: user, Day: day, Session: 1, Reason: "x"})
 	}
-	for _, c := range append(slices.Concat(contents, retractions), anisLink) {
+	for _, c := range append(slices.Concat(contents, retractions), world.AnisLink) {
 		all = append(all, attendance.PutFact{Content: c})
 	}
-	parts, finish := attendance.SplitPhoto(citraID, []byte("letter"))
+	parts, finish := attendance.SplitPhoto(world.CitraID, []byte("letter"))
 	return slices.Concat(all, []attendance.Body{parts[0], finish}, matrixBatches(dates))
 }
 
 func (m *matrix) fill(s string, subject int) string {
-	name, _, _ := strings.Cut(emails[subject], "@")
+	name, _, _ := strings.Cut(world.Emails[subject], "@")
 	return strings.NewReplacer("{user}", fmt.Sprint(subject), "{name}", strings.ToUpper(name[:1])+name[1:], "{record}", m.record[subject],
-		"{batch}", fmt.Sprint(citraID+subject), "{teacher}", fmt.Sprint(lessonTeacher[groupOf[subject]]),
-		"{roll}", m.roll[groupOf[subject]],
-		"{key}", m.key[subject], "{at}", m.at[subject], "{group}", fmt.Sprint(groupOf[subject])).Replace(s)
+		"{batch}", fmt.Sprint(world.CitraID+subject), "{teacher}", fmt.Sprint(lessonTeacher[world.GroupOf[subject]]),
+		"{roll}", m.roll[world.GroupOf[subject]],
+		"{key}", m.key[subject], "{at}", m.at[subject], "{group}", fmt.Sprint(world.GroupOf[subject])).Replace(s)
 }
 
 // request sends the request of a cell.
-func (m *matrix) request(route routeInfo, p probe, who, subject int) reply {
+func (m *matrix) request(route world.RouteInfo, p probe, who, subject int) world.Reply {
 	path := cmp.Or(p.path, route.Path)
-	if who < 0 && who != scriptID {
+	if who < 0 && who != world.ScriptID {
 		path = cmp.Or(p.device, path)
 	}
 	var header []string
@@ -808,11 +770,11 @@ func (m *matrix) request(route routeInfo, p probe, who, subject int) reply {
 	if who == guardianID {
 		who, header = 0, append(header, "Cookie", stuffedCookies())
 	}
-	return m.do(who, route.Method, m.fill(path, subject), m.fill(p.body, subject), header...)
+	return m.Do(who, route.Method, m.fill(path, subject), m.fill(p.body, subject), header...)
 }
 
 // refused reports whether a response is the one for callers without permission.
-func refused(route routeInfo, kind string, r reply) bool {
+func refused(route world.RouteInfo, kind string, r world.Reply) bool {
 	if route.IsFamily() {
 		return r.StatusCode == http.StatusNotFound
 	}
@@ -820,7 +782,7 @@ func refused(route routeInfo, kind string, r reply) bool {
 		return r.StatusCode == http.StatusForbidden
 	}
 	return r.StatusCode == http.StatusUnauthorized ||
-		(route.Page && r.StatusCode == http.StatusSeeOther && leadsToSignIn(r.Header))
+		(route.Page && r.StatusCode == http.StatusSeeOther && world.LeadsToSignIn(r.Header))
 }
 
 // TestAuthorizationMatrix requests every route as every kind of caller, about the caller, a member of
@@ -828,7 +790,7 @@ func refused(route routeInfo, kind string, r reply) bool {
 func TestAuthorizationMatrix(t *testing.T) {
 	t.Parallel()
 	shared := newMatrix(t)
-	routes := shared.routes()
+	routes := shared.Routes()
 	if len(routes) < 55 {
 		t.Fatalf("%d routes only", len(routes))
 	}
@@ -845,7 +807,7 @@ func TestAuthorizationMatrix(t *testing.T) {
 			if column.user == guardianID && !route.IsFamily() { // the cookie counts for nothing
 				column.kind = "guest"
 			}
-			subjects := []subject{{noSubject, aniID}}
+			subjects := []subject{{noSubject, world.AniID}}
 			if about {
 				subjects = column.about
 			}
@@ -857,7 +819,7 @@ func TestAuthorizationMatrix(t *testing.T) {
 				if column.maxReach != "" && reach == "all" {
 					reach = column.maxReach
 				}
-				if column.user == scriptID && !route.AdmitsAPITokens() && (!route.IsFamily() || about) {
+				if column.user == world.ScriptID && !route.AdmitsAPITokens() && (!route.IsFamily() || about) {
 					reach = "none"
 				}
 				may := reaches(reach, s.to)
@@ -871,7 +833,7 @@ func TestAuthorizationMatrix(t *testing.T) {
 						t.Parallel()
 						m = newMatrix(t) // allowed requests change the state
 					}
-					m.t = t
+					m.T = t
 					m.cell(route, p, column, s.user, may)
 				})
 			}
@@ -888,60 +850,60 @@ var changesAccount = map[string]bool{
 }
 
 // cell checks one cell of the matrix.
-func (m *matrix) cell(route routeInfo, p probe, column caller, user int, may bool) {
-	m.t.Helper()
-	before, actions := m.node.proposals(), len(m.demo.actions)
+func (m *matrix) cell(route world.RouteInfo, p probe, column caller, user int, may bool) {
+	m.T.Helper()
+	before, actions := m.Node.Proposals(), len(m.Demo.Actions)
 	r := m.request(route, p, column.user, user)
-	script := column.user == scriptID
-	if script && may && user == adminID && changesAccount[route.Method+" "+route.Path] {
-		m.want(r, http.StatusForbidden, "forbidden")
+	script := column.user == world.ScriptID
+	if script && may && user == world.AdminID && changesAccount[route.Method+" "+route.Path] {
+		m.Want(r, http.StatusForbidden, "forbidden")
 		return
 	}
 	if route.Subject == "people" && route.Reach[column.kind] != "none" && (!script || route.AdmitsAPITokens()) {
 		// All callers get the list; its content differs.
-		shows := strings.Contains(string(r.body), m.fill(p.shows, user))
+		shows := strings.Contains(string(r.Bytes), m.fill(p.shows, user))
 		if r.StatusCode != http.StatusOK || (shows != may && !p.counts) {
-			m.t.Errorf("status %d, subject is in the list: %v, want %v: %s", r.StatusCode, shows, may, r.body)
+			m.T.Errorf("status %d, subject is in the list: %v, want %v: %s", r.StatusCode, shows, may, r.Bytes)
 		}
 		return
 	}
 	if may && route.Path == "/sw.js" && !ui.HasScripts() {
-		m.want(r, http.StatusNotFound, "not_found") // Go alone builds no service worker.
+		m.Want(r, http.StatusNotFound, "not_found") // Go alone builds no service worker.
 		return
 	}
 	if may {
 		if r.StatusCode/100 != 2 && !slices.Contains(p.want, r.StatusCode) {
-			m.t.Errorf("allowed request: %d: %s", r.StatusCode, r.body)
+			m.T.Errorf("allowed request: %d: %s", r.StatusCode, r.Bytes)
 		}
 		return
 	}
 	if !refused(route, column.kind, r) {
-		m.t.Errorf("forbidden request: %d: %s", r.StatusCode, r.body)
+		m.T.Errorf("forbidden request: %d: %s", r.StatusCode, r.Bytes)
 	}
-	if m.node.proposals() != before || len(m.demo.actions) != actions || m.node.transfers() != 0 {
-		m.t.Error("a forbidden request had an effect")
+	if m.Node.Proposals() != before || len(m.Demo.Actions) != actions || m.Node.Transfers() != 0 {
+		m.T.Error("a forbidden request had an effect")
 	}
 	code := "forbidden"
 	if column.kind == "guest" {
 		code = "unauthenticated"
 	}
-	if !route.Page && r.code() != code {
-		m.t.Errorf("code %q, want %q", r.code(), code)
+	if !route.Page && r.Code() != code {
+		m.T.Errorf("code %q, want %q", r.Code(), code)
 	}
 }
 
 func TestForgedTokenIsRejected(t *testing.T) {
 	t.Parallel()
 	m := newMatrix(t)
-	for _, route := range m.routes() {
+	for _, route := range m.Routes() {
 		if route.Public() || route.Page {
 			continue
 		}
-		path := m.fill(route.Path, aniID)
+		path := m.fill(route.Path, world.AniID)
 		if p := probes[route.Method+" "+route.Path]; p.path != "" {
-			path = m.fill(p.path, aniID)
+			path = m.fill(p.path, world.AniID)
 		}
-		m.want(m.do(0, route.Method, path, "", "Authorization", "Bearer hs1.forged"), http.StatusUnauthorized, "unauthenticated")
+		m.Want(m.Do(0, route.Method, path, "", "Authorization", "Bearer hs1.forged"), http.StatusUnauthorized, "unauthenticated")
 	}
 }
 
@@ -963,15 +925,15 @@ func TestMetricsNeedATokenOrADirectRequestFromAnAllowedAddress(t *testing.T) {
 		"other kind of proxy":    {here, nil, []string{"X-Real-IP", "203.0.113.9"}, 401},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, func(c *httpapi.Config) { c.MetricsAllow, c.TrustedProxies = tc.allowed, tc.proxies })
+			w := world.New(t, func(c *httpapi.Config) { c.MetricsAllow, c.TrustedProxies = tc.allowed, tc.proxies })
 			for _, path := range []string{"/metrics", "/api/v1/metrics"} {
-				for who, want := range map[int]int{0: tc.want, adminID: http.StatusOK} {
-					if r := w.do(who, "GET", path, "", tc.header...); r.StatusCode != want {
+				for who, want := range map[int]int{0: tc.want, world.AdminID: http.StatusOK} {
+					if r := w.Do(who, "GET", path, "", tc.header...); r.StatusCode != want {
 						t.Errorf("%s as user %d: %d, want %d", path, who, r.StatusCode, want)
 					}
 				}
 			}
-			w.want(w.get(0, "/api/v1/users"), http.StatusUnauthorized, "unauthenticated")
+			w.Want(w.Get(0, "/api/v1/users"), http.StatusUnauthorized, "unauthenticated")
 		})
 	}
 }
@@ -992,7 +954,7 @@ func TestHandlerWithoutScopeSendsNothing(t *testing.T) {
 			return err
 		},
 	}
-	w := newWorld(t, func(c *httpapi.Config) {
+	w := world.New(t, func(c *httpapi.Config) {
 		for path, do := range handlers {
 			c.ExtraRoutes = append(c.ExtraRoutes, auth.Route{
 				Method: http.MethodPost, Path: path, Access: access.SignedIn.About(access.Person), Do: do,
@@ -1001,12 +963,12 @@ func TestHandlerWithoutScopeSendsNothing(t *testing.T) {
 	})
 
 	for path := range handlers {
-		for _, who := range []int{aniID, teacherID, adminID} {
-			before := w.node.proposals()
-			r := w.do(who, "POST", path, "")
-			w.want(r, http.StatusInternalServerError, "internal")
-			if strings.Contains(string(r.body), "secret") || w.node.proposals() != before {
-				t.Errorf("%s as %d: %s", path, who, r.body)
+		for _, who := range []int{world.AniID, world.TeacherID, world.AdminID} {
+			before := w.Node.Proposals()
+			r := w.Do(who, "POST", path, "")
+			w.Want(r, http.StatusInternalServerError, "internal")
+			if strings.Contains(string(r.Bytes), "secret") || w.Node.Proposals() != before {
+				t.Errorf("%s as %d: %s", path, who, r.Bytes)
 			}
 		}
 	}
@@ -1017,66 +979,66 @@ var variablePattern = regexp.MustCompile(`\{[^}]*\}`)
 
 func TestUnknownMethodsAndPaths(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	for _, route := range w.routes() {
+	w := world.New(t)
+	for _, route := range w.Routes() {
 		path := variablePattern.ReplaceAllString(strings.ReplaceAll(route.Path, "{act:kill|freeze|thaw|start|stop}", "kill"), "1")
-		r := w.do(adminID, "TRACE", path, "{}")
+		r := w.Do(world.AdminID, "TRACE", path, "{}")
 		if r.StatusCode != http.StatusMethodNotAllowed || !strings.Contains(r.Header.Get("Allow"), route.Method) {
 			t.Errorf("TRACE %s: %d, Allow %q", path, r.StatusCode, r.Header.Get("Allow"))
 		}
 	}
 	for _, path := range []string{"/api/v1", "/api/v1/", "/api/v1/nothing", "/api/v2/users", "//", "/api/v1/users/", "/api/v1//users", "/%2e%2e/x", "/favicon.ico"} {
-		w.want(w.get(adminID, path), http.StatusNotFound, "not_found")
+		w.Want(w.Get(world.AdminID, path), http.StatusNotFound, "not_found")
 	}
-	page := w.do(0, "GET", "/nothing", "", "Accept", "text/html")
+	page := w.Do(0, "GET", "/nothing", "", "Accept", "text/html")
 	if page.StatusCode != http.StatusNotFound || !strings.Contains(page.Header.Get("Content-Type"), "text/html") {
 		t.Errorf("a browser's 404: %d %s", page.StatusCode, page.Header.Get("Content-Type"))
 	}
-	head := w.do(adminID, "HEAD", "/api/v1/users", "")
-	if head.StatusCode != http.StatusOK || len(head.body) != 0 || head.Header.Get("Content-Length") == "" {
+	head := w.Do(world.AdminID, "HEAD", "/api/v1/users", "")
+	if head.StatusCode != http.StatusOK || len(head.Bytes) != 0 || head.Header.Get("Content-Length") == "" {
 		t.Errorf("HEAD: %d %v", head.StatusCode, head.Header)
 	}
 }
 
 func TestRequestID(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := world.New(t)
 	for given, kept := range map[string]bool{
 		"abc-DEF_1.2": true, "": false, "a b": false, strings.Repeat("x", 64): true, strings.Repeat("x", 65): false, "<script>": false,
 	} {
-		got := w.do(0, "GET", "/healthz", "", "X-Request-Id", given).Header.Get("X-Request-Id")
+		got := w.Do(0, "GET", "/healthz", "", "X-Request-Id", given).Header.Get("X-Request-Id")
 		if (got == given) != kept {
 			t.Errorf("X-Request-Id %q came back as %q", given, got)
 		}
 	}
-	r := w.do(0, "GET", "/api/v1/nothing", "", "X-Request-Id", "abc")
-	if r.doc["instance"] != "urn:hadir:request:abc" || r.Header.Get("X-Hadir-Node") != "n1" {
-		t.Errorf("problem: %s", r.body)
+	r := w.Do(0, "GET", "/api/v1/nothing", "", "X-Request-Id", "abc")
+	if r.Doc["instance"] != "urn:hadir:request:abc" || r.Header.Get("X-Hadir-Node") != "n1" {
+		t.Errorf("problem: %s", r.Bytes)
 	}
 }
 
 func TestCrossOriginRequestsAreRejected(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	cookie := "hadir_session=" + w.tokenOf(aniID)
-	before := w.node.proposals()
+	w := world.New(t)
+	cookie := "hadir_session=" + w.TokenOf(world.AniID)
+	before := w.Node.Proposals()
 	for _, header := range [][]string{
 		{"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Site", "same-site"}, {"Origin", "https://evil.test"}, {"Origin", "null"},
 	} {
 		header = append(header, "Cookie", cookie)
-		w.want(w.do(0, "POST", "/api/v1/checkins", checkInBody, header...), http.StatusForbidden, "cross_origin")
-		w.want(w.do(0, "POST", "/api/v1/session", `{}`, header...), http.StatusForbidden, "cross_origin")
-		form := w.do(0, "POST", "/check-in", "type=in&key="+key1, append(header, "Content-Type", "application/x-www-form-urlencoded")...)
+		w.Want(w.Do(0, "POST", "/api/v1/checkins", world.CheckInBody, header...), http.StatusForbidden, "cross_origin")
+		w.Want(w.Do(0, "POST", "/api/v1/session", `{}`, header...), http.StatusForbidden, "cross_origin")
+		form := w.Do(0, "POST", "/check-in", "type=in&key="+world.Key1, append(header, "Content-Type", "application/x-www-form-urlencoded")...)
 		if form.StatusCode != http.StatusForbidden {
 			t.Errorf("form with %v: %d", header, form.StatusCode)
 		}
 	}
-	if w.node.proposals() != before {
+	if w.Node.Proposals() != before {
 		t.Error("something was proposed")
 	}
-	w.want(w.do(0, "POST", "/api/v1/checkins", checkInBody, "Sec-Fetch-Site", "same-origin", "Cookie", cookie), http.StatusCreated, "")
-	w.want(w.do(0, "GET", "/api/v1/session", "", "Sec-Fetch-Site", "cross-site", "Cookie", cookie), http.StatusOK, "")
-	w.want(w.do(budiID, "POST", "/api/v1/checkins", checkInBody, "Sec-Fetch-Site", "cross-site"), http.StatusCreated, "")
+	w.Want(w.Do(0, "POST", "/api/v1/checkins", world.CheckInBody, "Sec-Fetch-Site", "same-origin", "Cookie", cookie), http.StatusCreated, "")
+	w.Want(w.Do(0, "GET", "/api/v1/session", "", "Sec-Fetch-Site", "cross-site", "Cookie", cookie), http.StatusOK, "")
+	w.Want(w.Do(world.BudiID, "POST", "/api/v1/checkins", world.CheckInBody, "Sec-Fetch-Site", "cross-site"), http.StatusCreated, "")
 }
 
 // usbLine is the content of a machine's file.

@@ -14,33 +14,34 @@ import (
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 // addAdmin adds a second administrator, so that the first can be revoked.
-func (w *world) addAdmin() {
-	w.node.setUp(w.t, attendance.PutUser{UserID: citraID, Role: attendance.Admin})
+func addAdmin(w *world.World) {
+	w.Node.SetUp(w.T, attendance.PutUser{UserID: world.CitraID, Role: attendance.Admin})
 }
 
 // decidedElsewhere makes the node learn of a change only from a proposal or a strong read.
-func (w *world) decidedElsewhere(body attendance.Body) {
-	w.node.set(func(n *fakeNode) { n.lag.onLeader = func() { n.setUp(w.t, body) } })
+func decidedElsewhere(w *world.World, body attendance.Body) {
+	w.Node.Set(func(n *world.FakeNode) { n.Lag.OnLeader = func() { n.SetUp(w.T, body) } })
 }
 
 // revocation is a way in which the administrator loses the permissions, with the status of later requests.
 type revocation struct {
-	body   func(*world) attendance.Body
+	body   func(*world.World) attendance.Body
 	status int
 }
 
-func always(b attendance.Body) func(*world) attendance.Body {
-	return func(*world) attendance.Body { return b }
+func always(b attendance.Body) func(*world.World) attendance.Body {
+	return func(*world.World) attendance.Body { return b }
 }
 
 var revocations = map[string]revocation{
-	"deactivated":  {always(attendance.DeactivateUser{UserID: adminID}), http.StatusUnauthorized},
-	"another role": {always(attendance.PutUser{UserID: adminID, Role: attendance.Teacher}), http.StatusForbidden},
-	"new password": {always(attendance.SetPassword{UserID: adminID, PasswordHash: "x"}), http.StatusUnauthorized},
-	"own sessions": {always(attendance.BumpSignInEpoch{UserID: adminID}), http.StatusUnauthorized},
+	"deactivated":  {always(attendance.DeactivateUser{UserID: world.AdminID}), http.StatusUnauthorized},
+	"another role": {always(attendance.PutUser{UserID: world.AdminID, Role: attendance.Teacher}), http.StatusForbidden},
+	"new password": {always(attendance.SetPassword{UserID: world.AdminID, PasswordHash: "x"}), http.StatusUnauthorized},
+	"own sessions": {always(attendance.BumpSignInEpoch{UserID: world.AdminID}), http.StatusUnauthorized},
 	"all sessions": {always(attendance.BumpSignInEpoch{}), http.StatusUnauthorized},
 	"new secret": {
 		always(attendance.RotateSecret{Name: access.SecretName, Value: make([]byte, 32), DropPrevious: true}),
@@ -50,28 +51,28 @@ var revocations = map[string]revocation{
 }
 
 // endOfSignIn returns the command that ends the administrator's sign-in.
-func endOfSignIn(w *world) attendance.Body {
+func endOfSignIn(w *world.World) attendance.Body {
 	var list struct{ Items []struct{ ID string } }
-	end := attendance.EndSignIn{UserID: adminID, Expires: attendance.MaxMillis}
-	if err := json.Unmarshal(w.get(adminID, "/api/v1/users/1/sessions").body, &list); err != nil {
-		w.t.Fatal(err)
+	end := attendance.EndSignIn{UserID: world.AdminID, Expires: attendance.MaxMillis}
+	if err := json.Unmarshal(w.Get(world.AdminID, "/api/v1/users/1/sessions").Bytes, &list); err != nil {
+		w.T.Fatal(err)
 	}
 	if _, err := fmt.Sscanf(list.Items[0].ID, "%x", &end.ID); err != nil {
-		w.t.Fatal(err)
+		w.T.Fatal(err)
 	}
 	return end
 }
 
 // wantUsers checks how many users there are beyond those of the sample school.
-func (w *world) wantUsers(added uint64) {
-	w.t.Helper()
-	if err := w.node.machine.State().View(func(tx *store.ReadTx) error {
-		if got := tx.Meta().Users - goneID; got != added {
+func wantUsers(w *world.World, added uint64) {
+	w.T.Helper()
+	if err := w.Node.Machine.State().View(func(tx *store.ReadTx) error {
+		if got := tx.Meta().Users - world.GoneID; got != added {
 			return fmt.Errorf("%d users were added, want %d", got, added)
 		}
 		return nil
 	}); err != nil {
-		w.t.Error(err)
+		w.T.Error(err)
 	}
 }
 
@@ -79,24 +80,24 @@ func TestRevokedCallerChangesNothingThroughANodeThatIsBehind(t *testing.T) {
 	t.Parallel()
 	for name, lost := range revocations {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
-			w.addAdmin()
-			w.decidedElsewhere(lost.body(w))
-			w.want(w.do(adminID, "POST", "/api/v1/users", `{"name":"Dewi","role":"admin"}`), lost.status, "")
-			w.wantUsers(0)
+			w := world.New(t)
+			addAdmin(w)
+			decidedElsewhere(w, lost.body(w))
+			w.Want(w.Do(world.AdminID, "POST", "/api/v1/users", `{"name":"Dewi","role":"admin"}`), lost.status, "")
+			wantUsers(w, 0)
 		})
 	}
 
-	w := newWorld(t)
-	w.addAdmin()
-	w.decidedElsewhere(attendance.DeactivateUser{UserID: adminID})
-	w.postForm(adminID, "/admin/people/1/active", "active=true")
-	w.want(w.signIn(emails[adminID], testPassword), http.StatusUnauthorized, "unauthenticated")
+	w := world.New(t)
+	addAdmin(w)
+	decidedElsewhere(w, attendance.DeactivateUser{UserID: world.AdminID})
+	w.PostForm(world.AdminID, "/admin/people/1/active", "active=true")
+	w.Want(w.SignIn(world.Emails[world.AdminID], world.TestPassword), http.StatusUnauthorized, "unauthenticated")
 }
 
 func TestRevokedCallerPerformsNoActionThroughANodeThatIsBehind(t *testing.T) {
 	t.Parallel()
-	const target = `{"target":"` + copyName + `"}`
+	const target = `{"target":"` + world.CopyName + `"}`
 	for _, c := range []struct{ request, body, key string }{
 		{request: "GET /backup"},
 		{request: "GET /users?consistency=strong"},
@@ -105,55 +106,55 @@ func TestRevokedCallerPerformsNoActionThroughANodeThatIsBehind(t *testing.T) {
 		{request: "POST /cluster/remove", body: `{"id":"n3"}`},
 		{request: "POST /cluster/verify"},
 		{request: "POST /queue/retry", body: `{"all":true}`},
-		{request: "POST /queue/retry", body: `{"all":true}`, key: key1},
-		{request: "POST /queue/dismiss", body: `{"all":true,"note":"x"}`, key: key1},
+		{request: "POST /queue/retry", body: `{"all":true}`, key: world.Key1},
+		{request: "POST /queue/dismiss", body: `{"all":true,"note":"x"}`, key: world.Key1},
 		{request: "POST /queue/import", body: `{"entries":["AA=="]}`},
 		{request: "POST /export/reset", body: target},
 		{request: "POST /export/retry", body: target},
 		{request: "POST /export/verify", body: target},
 	} {
 		t.Run(c.request, func(t *testing.T) {
-			w := newWorld(t, func(c *httpapi.Config) { c.Exports = &fakeExports{} })
-			w.addAdmin()
-			used := w.do(adminID, "POST", "/api/v1/queue/retry", `{"all":true}`, "Idempotency-Key", key1)
-			w.want(used, http.StatusOK, "")
+			w := world.New(t, func(c *httpapi.Config) { c.Exports = &world.FakeExports{} })
+			addAdmin(w)
+			used := w.Do(world.AdminID, "POST", "/api/v1/queue/retry", `{"all":true}`, "Idempotency-Key", world.Key1)
+			w.Want(used, http.StatusOK, "")
 
-			w.decidedElsewhere(attendance.BumpSignInEpoch{UserID: adminID})
+			decidedElsewhere(w, attendance.BumpSignInEpoch{UserID: world.AdminID})
 			method, path, _ := strings.Cut(c.request, " ")
 			header := []string{"Idempotency-Key", c.key}
 			if path == "/restore" {
 				header = []string{"Content-Type", "application/octet-stream"}
 			}
-			r := w.do(adminID, method, "/api/v1"+path, c.body, header...)
-			w.want(r, http.StatusUnauthorized, "unauthenticated")
+			r := w.Do(world.AdminID, method, "/api/v1"+path, c.body, header...)
+			w.Want(r, http.StatusUnauthorized, "unauthenticated")
 		})
 	}
 }
 
 func TestLostGroupOrDutyCountsOnANodeThatIsBehind(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	excuse := func(user int) reply {
-		body := fmt.Sprintf(`{"user_id":%d,"code":"sick","first":%q}`, user, monday)
-		return s.do(teacherID, "POST", "/api/v1/notes", body)
+	s := world.NewSchool(t)
+	excuse := func(user int) world.Reply {
+		body := fmt.Sprintf(`{"user_id":%d,"code":"sick","first":%q}`, user, world.Monday)
+		return s.Do(world.TeacherID, "POST", "/api/v1/notes", body)
 	}
-	s.want(excuse(budiID), http.StatusCreated, "")
-	s.decidedElsewhere(attendance.PutGroup{GroupID: 1, RemoveTeachers: []uint64{teacherID}})
-	s.want(excuse(aniID), http.StatusForbidden, "forbidden")
+	s.Want(excuse(world.BudiID), http.StatusCreated, "")
+	decidedElsewhere(s.World, attendance.PutGroup{GroupID: 1, RemoveTeachers: []uint64{world.TeacherID}})
+	s.Want(excuse(world.AniID), http.StatusForbidden, "forbidden")
 
-	s.assignDuty("front_desk")
-	s.want(excuse(citraID), http.StatusCreated, "")
+	s.AssignDuty("front_desk")
+	s.Want(excuse(world.CitraID), http.StatusCreated, "")
 	var duty attendance.Fact
-	if err := s.node.machine.State().View(func(tx *store.ReadTx) error {
-		day, _ := tx.Params().Zone.Day(attendance.MillisOf(s.clock.Now()))
-		all, err := tx.FactsAbout(teacherID, day.Only())
+	if err := s.Node.Machine.State().View(func(tx *store.ReadTx) error {
+		day, _ := tx.Params().Zone.Day(attendance.MillisOf(s.Clock.Now()))
+		all, err := tx.FactsAbout(world.TeacherID, day.Only())
 		duty = all[0]
 		return err
 	}); err != nil {
 		t.Fatal(err)
 	}
-	s.decidedElsewhere(attendance.DeleteFact{Kind: attendance.DutyFact, ID: duty.ID, Seq: duty.Seq})
-	s.want(excuse(aniID), http.StatusForbidden, "forbidden")
+	decidedElsewhere(s.World, attendance.DeleteFact{Kind: attendance.DutyFact, ID: duty.ID, Seq: duty.Seq})
+	s.Want(excuse(world.AniID), http.StatusForbidden, "forbidden")
 }
 
 func TestImportEndsWithThePermissionsThatStartedIt(t *testing.T) {
@@ -165,25 +166,25 @@ func TestImportEndsWithThePermissionsThatStartedIt(t *testing.T) {
 		}
 		for _, running := range []bool{false, true} {
 			t.Run(fmt.Sprint(name, " running ", running), func(t *testing.T) {
-				w := newImportWorld(t)
-				w.addAdmin()
-				w.want(w.send(file, ""), http.StatusAccepted, "")
-				revoke, added := lost.body(w.world), uint64(0)
+				w := world.NewImportWorld(t)
+				addAdmin(w.World)
+				w.Want(w.Send(file, ""), http.StatusAccepted, "")
+				revoke, added := lost.body(w.World), uint64(0)
 				if running {
 					added = 1
-					w.node.set(func(n *fakeNode) {
-						n.onPropose = func(cluster.Request) error {
-							n.onPropose, n.lag.onLeader = nil, func() { n.setUp(t, revoke) }
+					w.Node.Set(func(n *world.FakeNode) {
+						n.OnPropose = func(cluster.Request) error {
+							n.OnPropose, n.Lag.OnLeader = nil, func() { n.SetUp(t, revoke) }
 							return nil
 						}
 					})
 				} else {
-					w.decidedElsewhere(revoke)
+					decidedElsewhere(w.World, revoke)
 				}
-				if err := w.jobs.work(t.Context()); !errors.Is(err, jobs.ErrPermanent) {
+				if err := w.Jobs.Work(t.Context()); !errors.Is(err, jobs.ErrPermanent) {
 					t.Errorf("the job ended with %v", err)
 				}
-				w.wantUsers(added)
+				wantUsers(w.World, added)
 			})
 		}
 	}
@@ -192,57 +193,57 @@ func TestImportEndsWithThePermissionsThatStartedIt(t *testing.T) {
 func TestImportOutlivesItsSignIn(t *testing.T) {
 	t.Parallel()
 	const file = "name,email,role\nDewi,dewi@sekolah.test,student\n"
-	w := newImportWorld(t)
-	w.addAdmin()
-	w.want(w.send(file, ""), http.StatusAccepted, "")
-	w.decidedElsewhere(endOfSignIn(w.world))
-	w.want(w.send(file, ""), http.StatusUnauthorized, "unauthenticated") // the ended session starts no other
+	w := world.NewImportWorld(t)
+	addAdmin(w.World)
+	w.Want(w.Send(file, ""), http.StatusAccepted, "")
+	decidedElsewhere(w.World, endOfSignIn(w.World))
+	w.Want(w.Send(file, ""), http.StatusUnauthorized, "unauthenticated") // the ended session starts no other
 
-	if err := w.jobs.work(t.Context()); err != nil {
+	if err := w.Jobs.Work(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	w.wantUsers(1)
+	wantUsers(w.World, 1)
 }
 
 func TestRequestsThatEndTheirOwnPermissionsAreCompleted(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.addAdmin()
-	w.want(w.do(adminID, "PATCH", "/api/v1/users/1", `{"role":"teacher"}`), http.StatusOK, "")
-	w.want(w.get(adminID, "/api/v1/tokens"), http.StatusForbidden, "forbidden")
+	w := world.New(t)
+	addAdmin(w)
+	w.Want(w.Do(world.AdminID, "PATCH", "/api/v1/users/1", `{"role":"teacher"}`), http.StatusOK, "")
+	w.Want(w.Get(world.AdminID, "/api/v1/tokens"), http.StatusForbidden, "forbidden")
 
-	w.decidedElsewhere(attendance.PutUser{UserID: aniID, Role: attendance.Teacher})
-	w.want(w.do(aniID, "DELETE", "/api/v1/session", ""), http.StatusNoContent, "")
-	change := `{"current_password":"` + testPassword + `","password":"kuda lumping 77"}`
-	w.want(w.do(budiID, "POST", "/api/v1/users/4/password", change), http.StatusOK, "")
-	w.want(w.do(citraID, "DELETE", "/api/v1/sessions?everybody=true", ""), http.StatusNoContent, "")
+	decidedElsewhere(w, attendance.PutUser{UserID: world.AniID, Role: attendance.Teacher})
+	w.Want(w.Do(world.AniID, "DELETE", "/api/v1/session", ""), http.StatusNoContent, "")
+	change := `{"current_password":"` + world.TestPassword + `","password":"kuda lumping 77"}`
+	w.Want(w.Do(world.BudiID, "POST", "/api/v1/users/4/password", change), http.StatusOK, "")
+	w.Want(w.Do(world.CitraID, "DELETE", "/api/v1/sessions?everybody=true", ""), http.StatusNoContent, "")
 }
 
 func TestCheckInsNeedNoStrongRead(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.addAdmin()
-	w.decidedElsewhere(attendance.BumpSignInEpoch{UserID: aniID})
-	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
-	w.node.set(func(n *fakeNode) {
-		if n.lag.strongReads != 0 {
-			t.Errorf("%d strong reads", n.lag.strongReads)
+	w := world.New(t)
+	addAdmin(w)
+	decidedElsewhere(w, attendance.BumpSignInEpoch{UserID: world.AniID})
+	w.Want(w.CheckIn(world.AniID, world.Key1, world.CheckInBody), http.StatusCreated, "")
+	w.Node.Set(func(n *world.FakeNode) {
+		if n.Lag.StrongReads != 0 {
+			t.Errorf("%d strong reads", n.Lag.StrongReads)
 		}
 	})
 }
 
 func TestBundleEndsWithThePermissionsThatAcceptedIt(t *testing.T) {
 	t.Parallel()
-	w := newWall(t).add().connect()
-	w.setClock(monday, "07:00")
-	w.touch("2026-11-02", "06:55", "13")
-	w.wantChange(w.upload, counts{waiting: 1})
-	w.must(adminID, "POST /machines/2/bundle", `{"decision":"accept"}`)
+	w := world.NewWall(t).Add().Connect()
+	w.SetClock(world.Monday, "07:00")
+	w.TouchAt("2026-11-02", "06:55", "13")
+	w.WantChange(w.UploadLines, world.Counts{Waiting: 1})
+	w.Must(world.AdminID, "POST /machines/2/bundle", `{"decision":"accept"}`)
 
-	w.decidedElsewhere(attendance.BumpSignInEpoch{UserID: adminID})
-	if err := w.jobs.work(t.Context()); !errors.Is(err, jobs.ErrPermanent) {
+	decidedElsewhere(w.School.World, attendance.BumpSignInEpoch{UserID: world.AdminID})
+	if err := w.Jobs.Work(t.Context()); !errors.Is(err, jobs.ErrPermanent) {
 		t.Errorf("the job ended with %v", err)
 	}
-	delete(w.token, adminID)
-	w.wantAni("2026-11-02", unknown)
+	delete(w.Token, world.AdminID)
+	w.WantAni("2026-11-02", world.Unknown)
 }

@@ -5,23 +5,24 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 func TestVicePrincipalReadsWhatThePrincipalReads(t *testing.T) {
 	t.Parallel()
 	withDuty := func(post attendance.DutyKind) *matrix {
 		m, days := newMatrix(t), attendance.Dates{First: 20_779, Last: 20_781} // around monday
-		m.node.setUp(t, attendance.PutFact{Content: attendance.Duty{UserID: teacherID, Post: post, Dates: days}})
+		m.Node.SetUp(t, attendance.PutFact{Content: attendance.Duty{UserID: world.TeacherID, Post: post, Dates: days}})
 		return m
 	}
 	vice, principal := withDuty(attendance.VicePrincipalDuty), withDuty(attendance.PrincipalDuty)
 
-	for _, route := range vice.routes() {
+	for _, route := range vice.Routes() {
 		if route.Method != http.MethodGet || route.Reach["teacher"] == "none" || route.Subject == "nothing" {
 			continue
 		}
 		p := probes[route.Method+" "+route.Path]
-		got, want := vice.request(route, p, teacherID, citraID), principal.request(route, p, teacherID, citraID)
+		got, want := vice.request(route, p, world.TeacherID, world.CitraID), principal.request(route, p, world.TeacherID, world.CitraID)
 		if got.StatusCode != want.StatusCode {
 			t.Errorf("%s: status %d, and %d for the principal", route.Path, got.StatusCode, want.StatusCode)
 		}
@@ -30,12 +31,12 @@ func TestVicePrincipalReadsWhatThePrincipalReads(t *testing.T) {
 
 func TestVicePrincipalDecidesAndNamesStandIns(t *testing.T) {
 	t.Parallel()
-	s := newSmallSchool(t, true)
-	s.must(adminID, "POST /duties", `{"user_id":9,"kind":"vice_principal","first":"2026-11-01","last":"2027-06-30"}`)
+	s := world.NewSmallSchool(t, true)
+	s.Must(world.AdminID, "POST /duties", `{"user_id":9,"kind":"vice_principal","first":"2026-11-01","last":"2027-06-30"}`)
 
-	wantParts(t, s.request(theHeadmistress, "code=sick&first="+jan14), "a vice-principal will decide.")
-	s.must(theOtherTeacher, "PATCH /notes/1", `{"state":"approved"}`)
-	if !s.isDone(s.nameBayu(theOtherTeacher, `"first":"`+jan14+`"`)) {
+	world.WantParts(t, s.RequestLeave(world.TheHeadmistress, "code=sick&first="+world.Jan14), "a vice-principal will decide.")
+	s.Must(world.TheOtherTeacher, "PATCH /notes/1", `{"state":"approved"}`)
+	if !s.IsDone(s.NameBayu(world.TheOtherTeacher, `"first":"`+world.Jan14+`"`)) {
 		t.Error("the vice-principal cannot name a stand-in")
 	}
 }
@@ -43,94 +44,94 @@ func TestVicePrincipalDecidesAndNamesStandIns(t *testing.T) {
 func TestSecondPrincipalBecomesVicePrincipalAndSignsNothing(t *testing.T) {
 	t.Parallel()
 	const days = `"first":"2026-11-01","last":"2027-06-30"}`
-	s := newLessonSchool(t)
-	s.mustTeach(`"present":[3]`)
-	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"`+monday+`","code":"absent","reason":"left"}`)
-	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"principal",`+days)
-	s.wantWords(adminID, "/admin/duties", "!Make vice-principal")
-	s.must(adminID, "POST /duties", `{"user_id":8,"kind":"principal",`+days)
-	s.wantWords(adminID, "/admin/duties", "Several teachers sign as principal", "Make vice-principal")
+	s := world.NewLessonSchool(t)
+	s.MustTeach(`"present":[3]`)
+	s.Must(world.AdminID, "POST /corrections", `{"user_id":3,"date":"`+world.Monday+`","code":"absent","reason":"left"}`)
+	s.Must(world.AdminID, "POST /duties", `{"user_id":7,"kind":"principal",`+days)
+	s.WantWords(world.AdminID, "/admin/duties", "!Make vice-principal")
+	s.Must(world.AdminID, "POST /duties", `{"user_id":8,"kind":"principal",`+days)
+	s.WantWords(world.AdminID, "/admin/duties", "Several teachers sign as principal", "Make vice-principal")
 
-	s.form(adminID, "/admin/duties/vice", "id=", http.StatusBadRequest)
-	s.form(adminID, "/admin/duties/vice", "id=2", http.StatusSeeOther)
-	s.wantWords(adminID, "/admin/duties", "Guru 8 Vice-principal", "!Make vice-principal")
-	s.wantWords(adminID, "/admin/letterhead", "!Guru 8")
+	s.Form(world.AdminID, "/admin/duties/vice", "id=", http.StatusBadRequest)
+	s.Form(world.AdminID, "/admin/duties/vice", "id=2", http.StatusSeeOther)
+	s.WantWords(world.AdminID, "/admin/duties", "Guru 8 Vice-principal", "!Make vice-principal")
+	s.WantWords(world.AdminID, "/admin/letterhead", "!Guru 8")
 	for _, path := range []string{
 		"/recap?group_id=1&month=2026-11", "/timesheets?user_id=2&month=2026-11", "/people/3/summons",
-		journalPath + "?group_id=1&from=2026-11-23&to=" + monday,
+		world.JournalPath + "?group_id=1&from=2026-11-23&to=" + world.Monday,
 	} {
-		s.wantWords(adminID, path, "Principal Guru 7", "!Guru 8 NIP", "!/ Guru 8")
+		s.WantWords(world.AdminID, path, "Principal Guru 7", "!Guru 8 NIP", "!/ Guru 8")
 	}
 }
 
 // addPrincipal adds a teacher, who gets the given id, with the principal's duty from a day on.
-func (s school) addPrincipal(teacher uint64, name string, first attendance.Day) {
-	s.t.Helper()
-	s.node.setUp(s.t, attendance.PutUser{Name: name, Role: attendance.Teacher, Active: new(true)})
+func addPrincipal(s world.School, teacher uint64, name string, first attendance.Day) {
+	s.T.Helper()
+	s.Node.SetUp(s.T, attendance.PutUser{Name: name, Role: attendance.Teacher, Active: new(true)})
 	days := attendance.Dates{First: first, Last: attendance.NoEnd}
 	duty := attendance.Duty{UserID: teacher, Post: attendance.PrincipalDuty, Dates: days}
-	s.node.setUp(s.t, attendance.PutFact{Content: duty})
+	s.Node.SetUp(s.T, attendance.PutFact{Content: duty})
 }
 
 func TestClosedMonthKeepsThePrincipalWhoBecomesVicePrincipal(t *testing.T) {
 	t.Parallel()
-	s := newNovember(t)
-	s.addPrincipal(43, "Kartini", firstOfNovember)
-	s.addPrincipal(44, "Lilis", firstOfNovember)
-	s.closeAt(attendance.MinLevel)
-	signed := s.signedPaper(adminID, signedSheet)
-	wantParts(t, signed, "Kartini", "Lilis")
+	s := world.NewNovember(t)
+	addPrincipal(s, 43, "Kartini", world.FirstOfNovember)
+	addPrincipal(s, 44, "Lilis", world.FirstOfNovember)
+	s.CloseAt(attendance.MinLevel)
+	signed := s.SignedPaper(world.AdminID, world.SignedSheet)
+	world.WantParts(t, signed, "Kartini", "Lilis")
 
 	for range 2 {
-		s.form(adminID, "/admin/duties/vice", "id=2", http.StatusSeeOther)
+		s.Form(world.AdminID, "/admin/duties/vice", "id=2", http.StatusSeeOther)
 	}
-	if got := s.signedPaper(adminID, signedSheet); got != signed {
-		t.Errorf("the signed sheet has changed: %s", wordsOf(got))
+	if got := s.SignedPaper(world.AdminID, world.SignedSheet); got != signed {
+		t.Errorf("the signed sheet has changed: %s", world.WordsOf(got))
 	}
-	s.wantWords(adminID, "/recap?group_id=3&month=2026-12", "Kartini", "!Lilis")
-	s.wantWords(adminID, "/admin/duties", "Lilis Vice-principal", "!Make vice-principal")
-	s.want(s.get(adminID, "/api/v1/duties/4"), http.StatusNotFound, "")
+	s.WantWords(world.AdminID, "/recap?group_id=3&month=2026-12", "Kartini", "!Lilis")
+	s.WantWords(world.AdminID, "/admin/duties", "Lilis Vice-principal", "!Make vice-principal")
+	s.Want(s.Get(world.AdminID, "/api/v1/duties/4"), http.StatusNotFound, "")
 
-	s.form(adminID, "/admin/duties/vice", "id=1", http.StatusConflict) // The page was left open.
-	s.wantWords(adminID, "/recap?group_id=3&month=2026-12", "Kartini")
+	s.Form(world.AdminID, "/admin/duties/vice", "id=1", http.StatusConflict) // The page was left open.
+	s.WantWords(world.AdminID, "/recap?group_id=3&month=2026-12", "Kartini")
 }
 
 func TestPrincipalWhoStepsDownStillSignsHerOwnMonths(t *testing.T) {
 	t.Parallel()
-	s := newNovember(t)
-	s.addPrincipal(43, "Kartini", firstOfNovember)
-	s.addPrincipal(44, "Lilis", firstOfNovember+30)
+	s := world.NewNovember(t)
+	addPrincipal(s, 43, "Kartini", world.FirstOfNovember)
+	addPrincipal(s, 44, "Lilis", world.FirstOfNovember+30)
 	// An interrupted request has added the new duty already.
-	s.must(adminID, "POST /duties", `{"user_id":43,"kind":"vice_principal","first":"2026-12-01","last":"9999-12-31"}`)
+	s.Must(world.AdminID, "POST /duties", `{"user_id":43,"kind":"vice_principal","first":"2026-12-01","last":"9999-12-31"}`)
 
-	s.form(adminID, "/admin/duties/vice", "id=1", http.StatusSeeOther)
-	s.wantWords(adminID, signedSheet, "Kartini", "!Lilis")
-	s.wantWords(adminID, "/recap?group_id=3&month=2026-12", "Lilis", "!Kartini")
-	s.want(s.get(adminID, "/api/v1/duties/4"), http.StatusNotFound, "")
+	s.Form(world.AdminID, "/admin/duties/vice", "id=1", http.StatusSeeOther)
+	s.WantWords(world.AdminID, world.SignedSheet, "Kartini", "!Lilis")
+	s.WantWords(world.AdminID, "/recap?group_id=3&month=2026-12", "Lilis", "!Kartini")
+	s.Want(s.Get(world.AdminID, "/api/v1/duties/4"), http.StatusNotFound, "")
 }
 
 func TestVicePrincipalDoesNotFillThePostOfPrincipal(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	s.form(adminID, "/admin/duties", "user_id=2&kind=vice_principal&weekday=0&last=&first="+monday, http.StatusSeeOther)
-	s.wantOverview(tuesday, true)
+	s := world.NewSchool(t)
+	s.Form(world.AdminID, "/admin/duties", "user_id=2&kind=vice_principal&weekday=0&last=&first="+world.Monday, http.StatusSeeOther)
+	s.WantOverview(world.Tuesday, true)
 
-	if _, isVacant := s.vacancies()["principal.0.0"]; !isVacant {
+	if _, isVacant := s.Vacancies()["principal.0.0"]; !isVacant {
 		t.Error("the duties page does not ask for a principal")
 	}
-	if got := s.steps("/admin/checklist")["principal"]; got != "open" {
+	if got := s.Steps("/admin/checklist")["principal"]; got != "open" {
 		t.Errorf("the checklist's step for the principal is %s", got)
 	}
 }
 
 func TestPrincipalAndVicePrincipalSeeWhoCorrectedADay(t *testing.T) {
 	t.Parallel()
-	s := newSmallSchool(t, false)
-	s.must(adminID, "POST /duties", `{"user_id":9,"kind":"vice_principal","first":"`+jan13+`"}`)
-	s.must(adminID, "POST /duties", `{"user_id":8,"kind":"front_desk","first":"`+jan13+`"}`)
-	s.must(theSubstitute, "POST /corrections", `{"user_id":3,"date":"`+jan13+`","code":"present","reason":"no card"}`)
+	s := world.NewSmallSchool(t, false)
+	s.Must(world.AdminID, "POST /duties", `{"user_id":9,"kind":"vice_principal","first":"`+world.Jan13+`"}`)
+	s.Must(world.AdminID, "POST /duties", `{"user_id":8,"kind":"front_desk","first":"`+world.Jan13+`"}`)
+	s.Must(world.TheSubstitute, "POST /corrections", `{"user_id":3,"date":"`+world.Jan13+`","code":"present","reason":"no card"}`)
 
-	for _, who := range []int{theHeadmistress, theOtherTeacher} {
-		s.wantWords(who, "/people/3/days/"+jan13, "07:20", "no card", "Bayu")
+	for _, who := range []int{world.TheHeadmistress, world.TheOtherTeacher} {
+		s.WantWords(who, "/people/3/days/"+world.Jan13, "07:20", "no card", "Bayu")
 	}
 }

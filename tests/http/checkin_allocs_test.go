@@ -16,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/queue"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 // maxAllocations bounds what the handlers allocate for one check-in. Under load, a fifth of the CPU time goes into
@@ -37,14 +38,14 @@ func TestCheckInAllocatesLittle(t *testing.T) {
 
 // checkInSenders returns functions that pass a check-in to the handlers, by the kind of the sender.
 func checkInSenders(t *testing.T) map[string]func() {
-	w := newWorld(t)
+	w := world.New(t)
 	secret, hash, err := access.NewDeviceSecret(rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
-	w.node.setUp(t, attendance.PutToken{Name: "Gate", Hash: hash[:]})
-	config := w.config
-	config.Queue = acceptingQueue{w.queue}
+	w.Node.SetUp(t, attendance.PutToken{Name: "Gate", Hash: hash[:]})
+	config := w.Config
+	config.Queue = acceptingQueue{w.Queue}
 	api, err := httpapi.New(config) // without the checks of the contract
 	if err != nil {
 		t.Fatal(err)
@@ -52,17 +53,17 @@ func checkInSenders(t *testing.T) map[string]func() {
 	t.Cleanup(func() { api.Close(context.Background()) })
 	senders := make(map[string]func())
 	for sender, c := range map[string]struct{ token, body string }{
-		"phone": {w.tokenOf(aniID), checkInBody},
-		"gate":  {secret, fmt.Sprintf(`{"user_id":%d,"type":"in","latitude":-6.2009,"longitude":106.8451}`, budiID)},
+		"phone": {w.TokenOf(world.AniID), world.CheckInBody},
+		"gate":  {secret, fmt.Sprintf(`{"user_id":%d,"type":"in","latitude":-6.2009,"longitude":106.8451}`, world.BudiID)},
 	} {
 		body := bytes.NewReader([]byte(c.body))
 		r := httptest.NewRequest(http.MethodPost, "/api/v1/checkins", body)
 		r.Header.Set("Authorization", "Bearer "+c.token)
 		r.Header.Set("Content-Type", "application/json")
-		r.Header.Set("Idempotency-Key", key1)
+		r.Header.Set("Idempotency-Key", world.Key1)
 		response := &unread{header: make(http.Header)}
 		senders[sender] = func() {
-			w.clock.Advance(time.Second) // below the limit of requests
+			w.Clock.Advance(time.Second) // below the limit of requests
 			body.Reset([]byte(c.body))
 			clear(response.header)
 			api.ServeHTTP(response, r)
@@ -75,7 +76,7 @@ func checkInSenders(t *testing.T) map[string]func() {
 }
 
 // acceptingQueue accepts each check-in without a cluster.
-type acceptingQueue struct{ *fakeQueue }
+type acceptingQueue struct{ *world.FakeQueue }
 
 func (acceptingQueue) CheckIn(_ context.Context, req cluster.Request) (queue.Answer, error) {
 	out := attendance.Outcome{Status: attendance.AcceptedStatus, Seq: 7, Record: &attendance.Record{

@@ -11,11 +11,12 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 func TestInvalidInputIsNotProposed(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := world.New(t)
 	const checkInPath = "/api/v1/checkins"
 	long := strings.Repeat("x", 65<<10)
 	type request struct {
@@ -26,18 +27,18 @@ func TestInvalidInputIsNotProposed(t *testing.T) {
 	}
 	requests := []request{
 		{name: "oversized", path: checkInPath, body: `{"type":"` + long + `"}`, status: 413, code: "too_large"},
-		{name: "oversized by spaces", path: checkInPath, body: checkInBody + strings.Repeat(" ", 65<<10), status: 413, code: "too_large"},
+		{name: "oversized by spaces", path: checkInPath, body: world.CheckInBody + strings.Repeat(" ", 65<<10), status: 413, code: "too_large"},
 		{name: "oversized sign-in", path: "/api/v1/session", body: long, status: 413, code: "too_large"},
-		{name: "no type", path: checkInPath, body: checkInBody, header: []string{"Content-Type", ""}, status: 415, code: "unsupported_type"},
+		{name: "no type", path: checkInPath, body: world.CheckInBody, header: []string{"Content-Type", ""}, status: 415, code: "unsupported_type"},
 		{name: "form", path: checkInPath, body: "type=in", header: []string{"Content-Type", "application/x-www-form-urlencoded"}, status: 415, code: "unsupported_type"},
-		{name: "text", path: checkInPath, body: checkInBody, header: []string{"Content-Type", "text/plain"}, status: 415, code: "unsupported_type"},
-		{name: "latin", path: checkInPath, body: checkInBody, header: []string{"Content-Type", "application/json; charset=iso-8859-1"}, status: 415, code: "unsupported_type"},
-		{name: "broken type", path: checkInPath, body: checkInBody, header: []string{"Content-Type", "application/json; charset"}, status: 415, code: "unsupported_type"},
-		{name: "compressed", path: checkInPath, body: checkInBody, header: []string{"Content-Encoding", "gzip"}, status: 415, code: "unsupported_type"},
-		{name: "key in the past form", path: checkInPath, body: checkInBody, header: []string{"Idempotency-Key", "abc"}, status: 400, code: "invalid_key"},
-		{name: "long key", path: checkInPath, body: checkInBody, header: []string{"Idempotency-Key", strings.Repeat("a", 5000)}, status: 400, code: "invalid_key"},
-		{name: "basic", path: checkInPath, body: checkInBody, header: []string{"Authorization", "Basic YTpi"}, status: 401, code: "unauthenticated"},
-		{name: "no scheme", path: checkInPath, body: checkInBody, header: []string{"Authorization", "xyz"}, status: 401, code: "unauthenticated"},
+		{name: "text", path: checkInPath, body: world.CheckInBody, header: []string{"Content-Type", "text/plain"}, status: 415, code: "unsupported_type"},
+		{name: "latin", path: checkInPath, body: world.CheckInBody, header: []string{"Content-Type", "application/json; charset=iso-8859-1"}, status: 415, code: "unsupported_type"},
+		{name: "broken type", path: checkInPath, body: world.CheckInBody, header: []string{"Content-Type", "application/json; charset"}, status: 415, code: "unsupported_type"},
+		{name: "compressed", path: checkInPath, body: world.CheckInBody, header: []string{"Content-Encoding", "gzip"}, status: 415, code: "unsupported_type"},
+		{name: "key in the past form", path: checkInPath, body: world.CheckInBody, header: []string{"Idempotency-Key", "abc"}, status: 400, code: "invalid_key"},
+		{name: "long key", path: checkInPath, body: world.CheckInBody, header: []string{"Idempotency-Key", strings.Repeat("a", 5000)}, status: 400, code: "invalid_key"},
+		{name: "basic", path: checkInPath, body: world.CheckInBody, header: []string{"Authorization", "Basic YTpi"}, status: 401, code: "unauthenticated"},
+		{name: "no scheme", path: checkInPath, body: world.CheckInBody, header: []string{"Authorization", "xyz"}, status: 401, code: "unauthenticated"},
 		{name: "list: unknown", method: "GET", path: "/api/v1/attendances?user=3", status: 400, code: "invalid_query"},
 		{name: "list: twice", method: "GET", path: "/api/v1/attendances?type=in&type=out", status: 400, code: "invalid_query", field: "type"},
 		{name: "list: type", method: "GET", path: "/api/v1/attendances?type=IN", status: 400, code: "invalid_query", field: "type"},
@@ -58,7 +59,7 @@ func TestInvalidInputIsNotProposed(t *testing.T) {
 		{name: "list: invalid UTF-8", method: "GET", path: "/api/v1/attendances?node_id=%ff", status: 400, code: "invalid_query", field: "node_id"},
 		{name: "list: escape", method: "GET", path: "/api/v1/attendances?node_id=%zz", status: 400, code: "invalid_query"},
 		{name: "list: semicolon", method: "GET", path: "/api/v1/attendances?a;b", status: 400, code: "invalid_query"},
-		{name: "users: cursor", method: "GET", path: "/api/v1/users?cursor=x", header: []string{"Authorization", "Bearer " + w.tokenOf(adminID)}, status: 400, code: "invalid_query", field: "cursor"},
+		{name: "users: cursor", method: "GET", path: "/api/v1/users?cursor=x", header: []string{"Authorization", "Bearer " + w.TokenOf(world.AdminID)}, status: 400, code: "invalid_query", field: "cursor"},
 		{name: "record: word", method: "GET", path: "/api/v1/attendances/abc", status: 404, code: "not_found"},
 		{name: "record: zero", method: "GET", path: "/api/v1/attendances/0", status: 404, code: "not_found"},
 		{name: "record: negative", method: "GET", path: "/api/v1/attendances/-1", status: 404, code: "not_found"},
@@ -69,13 +70,13 @@ func TestInvalidInputIsNotProposed(t *testing.T) {
 		{name: "record: invalid UTF-8", method: "GET", path: "/api/v1/checkins/%ff%fe", status: 404, code: "not_found"},
 		{name: "session: everywhere", method: "DELETE", path: "/api/v1/session?everywhere=perhaps", status: 400, code: "invalid_query", field: "everywhere"},
 		{name: "demo: act", path: "/api/v1/demo/n2/explode", status: 404, code: "not_found"},
-		{name: "demo: node", path: "/api/v1/demo/n9/kill", header: []string{"Authorization", "Bearer " + w.tokenOf(adminID)}, status: 404, code: "not_found"},
+		{name: "demo: node", path: "/api/v1/demo/n9/kill", header: []string{"Authorization", "Bearer " + w.TokenOf(world.AdminID)}, status: 404, code: "not_found"},
 	}
 	for _, c := range []struct{ name, body, field string }{
-		{"empty", ``, ""}, {"blank", `  `, ""}, {"malformed", `{"type":"in"`, ""}, {"trailing", checkInBody + `x`, ""},
-		{"two", checkInBody + checkInBody, ""}, {"array", `[]`, ""}, {"string", `"in"`, ""}, {"null", `null`, ""}, {"number", `7`, ""},
+		{"empty", ``, ""}, {"blank", `  `, ""}, {"malformed", `{"type":"in"`, ""}, {"trailing", world.CheckInBody + `x`, ""},
+		{"two", world.CheckInBody + world.CheckInBody, ""}, {"array", `[]`, ""}, {"string", `"in"`, ""}, {"null", `null`, ""}, {"number", `7`, ""},
 		{"invalid UTF-8", "{\"type\":\"in\",\"\xff\":1}", ""}, {"invalid UTF-8 in a string", "{\"type\":\"\xc3\x28\"}", ""},
-		{"byte order mark", "\ufeff" + checkInBody, ""}, {"comment", `{"type":"in"} // yes`, ""}, {"single quotes", `{'type':'in'}`, ""},
+		{"byte order mark", "\ufeff" + world.CheckInBody, ""}, {"comment", `{"type":"in"} // yes`, ""}, {"single quotes", `{'type':'in'}`, ""},
 		{"NaN", `{"type":"in","latitude":NaN,"longitude":1}`, ""}, {"Inf", `{"type":"in","latitude":Infinity,"longitude":1}`, ""},
 		{"-Inf", `{"type":"in","latitude":-Infinity,"longitude":1}`, ""}, {"hex", `{"type":"in","user_id":0x7}`, ""},
 		{"leading zero", `{"type":"in","user_id":07}`, ""}, {"control character", "{\"type\":\"i\nn\"}", ""},
@@ -119,38 +120,38 @@ func TestInvalidInputIsNotProposed(t *testing.T) {
 	for _, body := range []string{`{"email":"a@b"}`, `{"email":1,"password":"x"}`, `{"email":"a@b","password":"x","role":"admin"}`, `{"email":"` + strings.Repeat("x", 600) + `","password":"x"}`, `[]`} {
 		requests = append(requests, request{name: "session " + body[:min(20, len(body))], path: "/api/v1/session", body: body, status: 400, code: "invalid_body"})
 	}
-	token := w.tokenOf(aniID)
-	before := w.node.proposals()
+	token := w.TokenOf(world.AniID)
+	before := w.Node.Proposals()
 	for _, c := range requests {
 		method := c.method
 		if method == "" {
 			method = "POST"
 		}
 		header := append([]string{"Authorization", "Bearer " + token}, c.header...)
-		r := w.do(0, method, c.path, c.body, header...)
-		if r.StatusCode != c.status || r.code() != c.code {
-			t.Errorf("%s: %d %q, want %d %q: %s", c.name, r.StatusCode, r.code(), c.status, c.code, r.body)
+		r := w.Do(0, method, c.path, c.body, header...)
+		if r.StatusCode != c.status || r.Code() != c.code {
+			t.Errorf("%s: %d %q, want %d %q: %s", c.name, r.StatusCode, r.Code(), c.status, c.code, r.Bytes)
 			continue
 		}
-		if c.field != "" && !strings.Contains(string(r.body), fmt.Sprintf(`"field":%q`, c.field)) {
-			t.Errorf("%s: %s does not name %s", c.name, r.body, c.field)
+		if c.field != "" && !strings.Contains(string(r.Bytes), fmt.Sprintf(`"field":%q`, c.field)) {
+			t.Errorf("%s: %s does not name %s", c.name, r.Bytes, c.field)
 		}
 	}
-	if n := w.node.proposals() - before; n != 0 {
+	if n := w.Node.Proposals() - before; n != 0 {
 		t.Errorf("%d of the invalid requests were proposed", n)
 	}
 	// Several errors are reported at once.
-	r := w.checkIn(aniID, key1, `{"type":"x","latitude":"a","longitude":200,"nonsense":1}`)
-	if errs, _ := r.doc["errors"].([]any); len(errs) != 4 {
-		t.Errorf("errors: %s", r.body)
+	r := w.CheckIn(world.AniID, world.Key1, `{"type":"x","latitude":"a","longitude":200,"nonsense":1}`)
+	if errs, _ := r.Doc["errors"].([]any); len(errs) != 4 {
+		t.Errorf("errors: %s", r.Bytes)
 	}
 }
 
 // The request announces a body that never arrives.
 func TestRejectionDoesNotWaitForTheBody(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t) // bodies may take a minute
-	conn, err := net.Dial("tcp", strings.TrimPrefix(w.url, "http://"))
+	w := world.New(t) // bodies may take a minute
+	conn, err := net.Dial("tcp", strings.TrimPrefix(w.URL, "http://"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -174,19 +175,19 @@ func TestRejectionDoesNotWaitForTheBody(t *testing.T) {
 
 func TestSlowBodyTimesOut(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, func(c *httpapi.Config) { c.BodyTimeout = 50 * time.Millisecond })
-	token := w.tokenOf(aniID)
-	before := w.node.proposals()
-	r := raw(t, w.url, "POST /api/v1/checkins HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 100\r\n"+
+	w := world.New(t, func(c *httpapi.Config) { c.BodyTimeout = 50 * time.Millisecond })
+	token := w.TokenOf(world.AniID)
+	before := w.Node.Proposals()
+	r := raw(t, w.URL, "POST /api/v1/checkins HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 100\r\n"+
 		"Authorization: Bearer "+token+"\r\n\r\n{\"type\":")
-	if r.StatusCode != http.StatusRequestTimeout || r.code() != "body_timeout" {
-		t.Errorf("slow body: %d %s", r.StatusCode, r.body)
+	if r.StatusCode != http.StatusRequestTimeout || r.Code() != "body_timeout" {
+		t.Errorf("slow body: %d %s", r.StatusCode, r.Bytes)
 	}
-	if w.node.proposals() != before {
+	if w.Node.Proposals() != before {
 		t.Error("the request was proposed")
 	}
 	// A body that the route does not read is not waited for.
-	r = raw(t, w.url, "POST /api/v1/nothing HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\n{")
+	r = raw(t, w.URL, "POST /api/v1/nothing HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\n{")
 	if r.StatusCode != http.StatusNotFound || !r.Close {
 		t.Errorf("unwanted slow body: %d, close %v", r.StatusCode, r.Close)
 	}
@@ -194,8 +195,8 @@ func TestSlowBodyTimesOut(t *testing.T) {
 
 func TestHugeHeadersAreRejected(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	conn := dial(t, w.url)
+	w := world.New(t)
+	conn := dial(t, w.URL)
 	if _, err := fmt.Fprintf(conn, "GET /healthz HTTP/1.1\r\nHost: x\r\nX-Big: %s\r\n\r\n", strings.Repeat("a", 64<<10)); err != nil {
 		t.Logf("the server closed the connection early: %v", err)
 	}
@@ -212,13 +213,13 @@ func TestHugeHeadersAreRejected(t *testing.T) {
 // net/http rejects these requests itself, also with a 4xx status.
 func TestMalformedHTTPIsRejected(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := world.New(t)
 	for name, text := range map[string]string{
 		"no host": "GET /healthz HTTP/1.1\r\n\r\n", "bad header": "GET /healthz HTTP/1.1\r\nHost: x\r\nA b: c\r\n\r\n",
 		"two lengths": "POST /api/v1/session HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\nab",
 		"bad line":    "GARBAGE\r\n\r\n", "bad escape": "GET /%zz HTTP/1.1\r\nHost: x\r\n\r\n",
 	} {
-		conn := dial(t, w.url)
+		conn := dial(t, w.URL)
 		if _, err := io.WriteString(conn, text); err != nil {
 			t.Fatal(err)
 		}
@@ -249,7 +250,7 @@ func dial(t *testing.T, url string) net.Conn {
 }
 
 // raw sends bytes and reads the response.
-func raw(t *testing.T, url, text string) reply {
+func raw(t *testing.T, url, text string) world.Reply {
 	t.Helper()
 	conn := dial(t, url)
 	if _, err := io.WriteString(conn, text); err != nil {
@@ -260,5 +261,5 @@ func raw(t *testing.T, url, text string) reply {
 		t.Fatal(err)
 	}
 	response, err := http.ReadResponse(bufio.NewReader(conn), request)
-	return read(t, response, err)
+	return world.Read(t, response, err)
 }

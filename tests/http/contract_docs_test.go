@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"testing"
 
+	"github.com/hadir-school/hadir/tests/http/world"
 	"github.com/hadir-school/hadir/tests/needs"
 )
 
@@ -22,6 +23,6 @@ func TestKeyOfTheDocumentedCheckInIsAccepted(t *testing.T) {
 	if err != nil || len(key) == 0 {
 		t.Fatalf("%q: %v: %s", line, err, key)
 	}
-	w := newWorld(t)
-	w.want(w.do(aniID, "POST", "/api/v1/checkins", checkInBody, "Idempotency-Key", string(key)), http.StatusCreated, "")
+	w := world.New(t)
+	w.Want(w.Do(world.AniID, "POST", "/api/v1/checkins", world.CheckInBody, "Idempotency-Key", string(key)), http.StatusCreated, "")
 }

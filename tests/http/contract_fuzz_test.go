@@ -1,7 +1,6 @@
 package http_test
 
 import (
-	"bytes"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -10,35 +9,31 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 // requestGap is the time between two requests of one user that keeps them below the rate limit.
 const requestGap = 500 * time.Millisecond
 
-// longToken returns a token that does not expire while the clock advances.
-func (w *world) longToken(user uint64) string {
-	return signToken(bytes.Repeat([]byte{7}, 32), user, 0, 0, time.Date(9000, 1, 1, 0, 0, 0, 0, time.UTC))
-}
-
 func FuzzCheckInBody(f *testing.F) {
 	for _, s := range []string{
-		checkInBody, `{}`, `{"type":"out","location_error":"timeout"}`, `{"type":"in","latitude":1e-9,"longitude":-0.0}`,
+		world.CheckInBody, `{}`, `{"type":"out","location_error":"timeout"}`, `{"type":"in","latitude":1e-9,"longitude":-0.0}`,
 		`{"type":"in","latitude":90,"longitude":-180,"accuracy_m":1e12}`, `{"type":"in","latitude":NaN}`, "{\"type\":\"\xff\"}",
-		`{"type":"in","user_id":3,"offline":true,"client_time":"2026-11-23T06:58:13.902+07:00"}`, `[1,{"a":[]}]`, checkInBody + checkInBody,
+		`{"type":"in","user_id":3,"offline":true,"client_time":"2026-11-23T06:58:13.902+07:00"}`, `[1,{"a":[]}]`, world.CheckInBody + world.CheckInBody,
 	} {
 		f.Add([]byte(s))
 	}
-	w := newWorld(f)
-	token := w.longToken(aniID)
+	w := world.New(f)
+	token := w.LongToken(world.AniID)
 	f.Fuzz(func(t *testing.T, body []byte) {
-		w.clock.Advance(requestGap)
-		before := w.node.proposals()
+		w.Clock.Advance(requestGap)
+		before := w.Node.Proposals()
 		r := httptest.NewRequest(http.MethodPost, "/api/v1/checkins", strings.NewReader(string(body)))
 		r.Header.Set("Content-Type", "application/json")
 		r.Header.Set("Authorization", "Bearer "+token)
 		to := httptest.NewRecorder()
-		w.api.ServeHTTP(to, r)
-		switch proposed := w.node.proposals() - before; to.Code {
+		w.API.ServeHTTP(to, r)
+		switch proposed := w.Node.Proposals() - before; to.Code {
 		case 201, 409, 422, 202:
 			if proposed != 1 {
 				t.Errorf("%d with %d proposals", to.Code, proposed)
@@ -55,7 +50,7 @@ func FuzzCheckInBody(f *testing.F) {
 
 // FuzzRecordQueries sends arbitrary queries. A list returns a page or a 4xx status.
 func FuzzRecordQueries(f *testing.F) {
-	paths := []string{"attendances", "attendances/11/logs", "logs", "reviews", "journal", "stats/today", "checkins/" + key1}
+	paths := []string{"attendances", "attendances/11/logs", "logs", "reviews", "journal", "stats/today", "checkins/" + world.Key1}
 	for i, s := range []string{
 		"", "limit=1", "cursor=20000.1770000000000.11", "after=3&limit=2", "before=9&event_type=user.created", "from=2026-01-01&to=2026-12-31",
 		"date=0001-01-01", "from=9999-12-31", "min_index=18446744073709551615", "after=9223372036854775807", "before=9223372036854775807",
@@ -64,18 +59,18 @@ func FuzzRecordQueries(f *testing.F) {
 	} {
 		f.Add(uint8(i), s)
 	}
-	w := newWorld(f)
-	w.checkIn(aniID, key1, checkInBody)
-	w.checkIn(budiID, key1, `{"type":"in","offline":true,"client_time":"2026-01-05T06:58:13Z"}`)
-	tokens := []string{w.tokenOf(adminID), w.tokenOf(teacherID), w.tokenOf(aniID)}
+	w := world.New(f)
+	w.CheckIn(world.AniID, world.Key1, world.CheckInBody)
+	w.CheckIn(world.BudiID, world.Key1, `{"type":"in","offline":true,"client_time":"2026-01-05T06:58:13Z"}`)
+	tokens := []string{w.TokenOf(world.AdminID), w.TokenOf(world.TeacherID), w.TokenOf(world.AniID)}
 	f.Fuzz(func(t *testing.T, where uint8, query string) {
-		before := w.node.proposals()
+		before := w.Node.Proposals()
 		for _, token := range tokens {
 			r := httptest.NewRequest(http.MethodGet, "/api/v1/"+paths[int(where)%len(paths)], nil)
 			r.URL.RawQuery = query
 			r.Header.Set("Authorization", "Bearer "+token)
 			to := httptest.NewRecorder()
-			w.api.ServeHTTP(to, r)
+			w.API.ServeHTTP(to, r)
 			switch to.Code {
 			case 200, 400, 403, 404:
 			case 503:
@@ -86,7 +81,7 @@ func FuzzRecordQueries(f *testing.F) {
 				t.Errorf("%s?%s: %d %s", r.URL.Path, query, to.Code, to.Body)
 			}
 		}
-		if w.node.proposals() != before {
+		if w.Node.Proposals() != before {
 			t.Errorf("%q proposed something", query)
 		}
 	})
@@ -104,21 +99,21 @@ func FuzzReview(f *testing.F) {
 	for _, path := range []string{"0", "-1", "99999999999999999999", "1e3", "%31", "é", " "} {
 		f.Add(path, []byte(`{"decision":"reject"}`))
 	}
-	w := newWorld(f)
-	w.decideQueued(aniID, attendance.In, key1, w.clock.Now().Add(-8*24*time.Hour))
+	w := world.New(f)
+	w.DecideQueued(world.AniID, attendance.In, world.Key1, w.Clock.Now().Add(-8*24*time.Hour))
 	claim := `{"type":"in","offline":true,"client_time":"2026-01-05T06:58:13Z"}`
-	w.checkIn(budiID, key1, claim)
-	token := w.longToken(adminID)
+	w.CheckIn(world.BudiID, world.Key1, claim)
+	token := w.LongToken(world.AdminID)
 	f.Fuzz(func(t *testing.T, seq string, body []byte) {
-		w.clock.Advance(requestGap)
-		before := w.node.proposals()
+		w.Clock.Advance(requestGap)
+		before := w.Node.Proposals()
 		r := httptest.NewRequest(http.MethodPost, "/api/v1/reviews/x", strings.NewReader(string(body)))
 		r.URL.Path = "/api/v1/reviews/" + seq
 		r.Header.Set("Content-Type", "application/json")
 		r.Header.Set("Authorization", "Bearer "+token)
 		to := httptest.NewRecorder()
-		w.api.ServeHTTP(to, r)
-		switch proposed := w.node.proposals() - before; to.Code {
+		w.API.ServeHTTP(to, r)
+		switch proposed := w.Node.Proposals() - before; to.Code {
 		case 200:
 			if proposed != 1 {
 				t.Errorf("%d with %d proposals", to.Code, proposed)
@@ -134,13 +129,13 @@ func FuzzReview(f *testing.F) {
 }
 
 func FuzzIdempotencyKey(f *testing.F) {
-	for _, s := range []string{key1, strings.ToUpper(key1), `"` + key1 + `"`, "01JDQ8Z5T3W1X9V7K2M4N6P8R0", "01jdq8z5t3w1x9v7k2m4n6p8r0", "", "x", "é", `""`} {
+	for _, s := range []string{world.Key1, strings.ToUpper(world.Key1), `"` + world.Key1 + `"`, "01JDQ8Z5T3W1X9V7K2M4N6P8R0", "01jdq8z5t3w1x9v7k2m4n6p8r0", "", "x", "é", `""`} {
 		f.Add(s)
 	}
-	w := newWorld(f)
-	token := w.longToken(aniID)
+	w := world.New(f)
+	token := w.LongToken(world.AniID)
 	f.Fuzz(func(t *testing.T, key string) {
-		w.clock.Advance(requestGap)
+		w.Clock.Advance(requestGap)
 		if canonical, ok := web.ParseKey(key); ok {
 			if again, ok := web.ParseKey(canonical); !ok || again != canonical {
 				t.Errorf("%q has the canonical form %q, whose own form is %q", key, canonical, again)
@@ -151,7 +146,7 @@ func FuzzIdempotencyKey(f *testing.F) {
 		r.Header.Set("Authorization", "Bearer "+token)
 		r.Header["Idempotency-Key"] = []string{key}
 		to := httptest.NewRecorder()
-		w.api.ServeHTTP(to, r)
+		w.API.ServeHTTP(to, r)
 		if _, ok := web.ParseKey(key); ok != (to.Code == 201 || to.Code == 409) || (!ok && to.Code != 400) {
 			t.Errorf("key %q: %d %s", key, to.Code, to.Body)
 		}

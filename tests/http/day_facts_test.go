@@ -9,12 +9,13 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ path, create, change, want string }{
-		{"/schedules", `{"name":"A",` + weekFrom(monday, splitDay) + `}`, `{"name":"B"}`, `"name":"B","versions":[{"since":"2026-11-23"`},
+		{"/schedules", `{"name":"A",` + world.WeekFrom(world.Monday, world.SplitDay) + `}`, `{"name":"B"}`, `"name":"B","versions":[{"since":"2026-11-23"`},
 		{
 			"/assignments", `{"to":"person","user_id":3,"schedule_id":1,"since":"2026-11-02","until":"2026-12-01"}`,
 			`{"to":"group","user_id":null,"group_id":2,"schedule_id":1,"since":"2026-11-03","replaces_class":true}`,
@@ -23,7 +24,7 @@ func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
 		},
 		{
 			"/special-days", `{"name":"A","first":"2027-02-08","last":"2027-02-09","kind":"off","groups":[2],"keep_days_off":false}`,
-			`{"name":"B","first":"2027-02-10","last":"2027-03-09","kind":"hours","sessions":` + laterDay + `,"keep_days_off":true}`,
+			`{"name":"B","first":"2027-02-10","last":"2027-03-09","kind":"hours","sessions":` + world.LaterDay + `,"keep_days_off":true}`,
 			`"last":"2027-03-09","groups":[2],"kind":"hours","sessions":[{"start":"07:30","tolerance":10,"absent_from":"08:30",`,
 		},
 		{
@@ -53,33 +54,33 @@ func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
 			`"user_id":3,"first":"2026-07-01","last":"2026-10-30","sick":4,"excused":0,"absent":5}`,
 		},
 		{
-			"/places", campus, `{"name":"B","corners":` + triangle + `}`,
-			`"name":"B","shape":"polygon","corners":` + triangle + `}`,
+			"/places", world.Campus, `{"name":"B","corners":` + world.Triangle + `}`,
+			`"name":"B","shape":"polygon","corners":` + world.Triangle + `}`,
 		},
 		{
-			"/places", `{"name":"A","corners":` + triangle + `}`, `{"latitude":-6.2,"longitude":106.8,"radius_m":10}`,
+			"/places", `{"name":"A","corners":` + world.Triangle + `}`, `{"latitude":-6.2,"longitude":106.8,"radius_m":10}`,
 			`"name":"A","shape":"circle","latitude":-6.2,"longitude":106.8,"radius_m":10}`,
 		},
 	} {
-		s := newSchool(t)
-		created := s.must(adminID, "POST "+c.path, c.create, "Idempotency-Key", key1)
-		path := fmt.Sprint(c.path, "/", created.doc["id"])
-		changed := s.must(adminID, "PATCH "+path, c.change, "Idempotency-Key", key2)
-		for _, r := range []reply{changed, s.get(adminID, created.Header.Get("Location")), s.must(adminID, "GET "+c.path, "")} {
-			wantParts(t, string(r.body), c.want)
+		s := world.NewSchool(t)
+		created := s.Must(world.AdminID, "POST "+c.path, c.create, "Idempotency-Key", world.Key1)
+		path := fmt.Sprint(c.path, "/", created.Doc["id"])
+		changed := s.Must(world.AdminID, "PATCH "+path, c.change, "Idempotency-Key", world.Key2)
+		for _, r := range []world.Reply{changed, s.Get(world.AdminID, created.Header.Get("Location")), s.Must(world.AdminID, "GET "+c.path, "")} {
+			world.WantParts(t, string(r.Bytes), c.want)
 		}
-		s.must(adminID, "DELETE "+path, "", "Idempotency-Key", key3)
-		wantParts(t, string(s.must(adminID, "GET /logs?event_type=fact.deleted", "").body), c.want)
+		s.Must(world.AdminID, "DELETE "+path, "", "Idempotency-Key", world.Key3)
+		world.WantParts(t, string(s.Must(world.AdminID, "GET /logs?event_type=fact.deleted", "").Bytes), c.want)
 
-		before := s.node.proposals()
-		if !bytes.Equal(s.must(adminID, "POST "+c.path, c.create, "Idempotency-Key", key1).body, created.body) ||
-			!bytes.Equal(s.must(adminID, "PATCH "+path, c.change, "Idempotency-Key", key2).body, changed.body) {
+		before := s.Node.Proposals()
+		if !bytes.Equal(s.Must(world.AdminID, "POST "+c.path, c.create, "Idempotency-Key", world.Key1).Bytes, created.Bytes) ||
+			!bytes.Equal(s.Must(world.AdminID, "PATCH "+path, c.change, "Idempotency-Key", world.Key2).Bytes, changed.Bytes) {
 			t.Errorf("%s: a retry has another response", c.path)
 		}
-		s.must(adminID, "DELETE "+path, "", "Idempotency-Key", key3)
-		s.want(s.send(adminID, "PATCH "+path, c.create, "Idempotency-Key", key2), http.StatusUnprocessableEntity, "key_reused")
-		s.want(s.send(adminID, "DELETE "+path, ""), http.StatusNotFound, "not_found")
-		if s.node.proposals() != before {
+		s.Must(world.AdminID, "DELETE "+path, "", "Idempotency-Key", world.Key3)
+		s.Want(s.Send(world.AdminID, "PATCH "+path, c.create, "Idempotency-Key", world.Key2), http.StatusUnprocessableEntity, "key_reused")
+		s.Want(s.Send(world.AdminID, "DELETE "+path, ""), http.StatusNotFound, "not_found")
+		if s.Node.Proposals() != before {
 			t.Errorf("%s: a retry was proposed", c.path)
 		}
 	}
@@ -87,7 +88,7 @@ func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
 
 func TestWhoMayEnterWhichFact(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
+	s := world.NewSchool(t)
 	note := func(user int, first, more string) string {
 		return fmt.Sprintf(`{"user_id":%d,"first":%q,"code":"sick"%s}`, user, first, more)
 	}
@@ -100,38 +101,38 @@ func TestWhoMayEnterWhichFact(t *testing.T) {
 		who                    int
 		request, body, problem string
 	}{
-		{"a pupil requests", aniID, "POST /notes", note(aniID, monday, ""), ""},
-		{"but no duty", aniID, "POST /notes", `{"first":"2026-11-23","code":"on_duty"}`, "forbidden"},
-		{"and nothing approved", aniID, "POST /notes", note(aniID, monday, `,"state":"approved"`), "own_case"},
-		{"cannot approve", aniID, "PATCH /notes/1", approve, "own_case"},
-		{"cannot extend", aniID, "PATCH /notes/1", `{"last":"2026-12-23"}`, "forbidden"},
-		{"withdraws", aniID, "PATCH /notes/1", withdraw, ""},
-		{"the teacher approves", teacherID, "PATCH /notes/1", approve, ""},
-		{"which the pupil cannot undo", aniID, "PATCH /notes/1", withdraw, "own_case"},
-		{"7 days back", teacherID, "POST /notes", note(aniID, "2026-11-16", ""), ""},
-		{"8 days back", teacherID, "POST /notes", note(aniID, "2026-11-15", ""), "forbidden"},
-		{"nor by a change", teacherID, "PATCH /notes/2", `{"first":"2026-11-15"}`, "forbidden"},
-		{"an admin on any day", adminID, "PATCH /notes/2", `{"first":"2026-11-02"}`, ""},
-		{"which the teacher cannot undo", teacherID, "PATCH /notes/2", `{"first":"2026-11-16"}`, "forbidden"},
-		{"or delete", teacherID, "DELETE /notes/2", "", "forbidden"},
-		{"a correction of today", teacherID, "POST /corrections", fix(aniID, monday), ""},
-		{"of 7 days ago", teacherID, "POST /corrections", fix(aniID, "2026-11-16"), ""},
-		{"of 8 days ago", teacherID, "POST /corrections", fix(aniID, "2026-11-15"), "forbidden"},
-		{"of tomorrow", teacherID, "POST /corrections", fix(aniID, tuesday), "forbidden"},
-		{"of the teacher's own day", teacherID, "POST /corrections", fix(teacherID, monday), "own_case"},
-		{"of the admin's own day", adminID, "POST /corrections", fix(adminID, monday), "own_case"},
-		{"an admin requests", adminID, "POST /notes", note(adminID, monday, ""), ""},
-		{"and cannot approve either", adminID, "PATCH /notes/3", approve, "own_case"},
+		{"a pupil requests", world.AniID, "POST /notes", note(world.AniID, world.Monday, ""), ""},
+		{"but no duty", world.AniID, "POST /notes", `{"first":"2026-11-23","code":"on_duty"}`, "forbidden"},
+		{"and nothing approved", world.AniID, "POST /notes", note(world.AniID, world.Monday, `,"state":"approved"`), "own_case"},
+		{"cannot approve", world.AniID, "PATCH /notes/1", approve, "own_case"},
+		{"cannot extend", world.AniID, "PATCH /notes/1", `{"last":"2026-12-23"}`, "forbidden"},
+		{"withdraws", world.AniID, "PATCH /notes/1", withdraw, ""},
+		{"the teacher approves", world.TeacherID, "PATCH /notes/1", approve, ""},
+		{"which the pupil cannot undo", world.AniID, "PATCH /notes/1", withdraw, "own_case"},
+		{"7 days back", world.TeacherID, "POST /notes", note(world.AniID, "2026-11-16", ""), ""},
+		{"8 days back", world.TeacherID, "POST /notes", note(world.AniID, "2026-11-15", ""), "forbidden"},
+		{"nor by a change", world.TeacherID, "PATCH /notes/2", `{"first":"2026-11-15"}`, "forbidden"},
+		{"an admin on any day", world.AdminID, "PATCH /notes/2", `{"first":"2026-11-02"}`, ""},
+		{"which the teacher cannot undo", world.TeacherID, "PATCH /notes/2", `{"first":"2026-11-16"}`, "forbidden"},
+		{"or delete", world.TeacherID, "DELETE /notes/2", "", "forbidden"},
+		{"a correction of today", world.TeacherID, "POST /corrections", fix(world.AniID, world.Monday), ""},
+		{"of 7 days ago", world.TeacherID, "POST /corrections", fix(world.AniID, "2026-11-16"), ""},
+		{"of 8 days ago", world.TeacherID, "POST /corrections", fix(world.AniID, "2026-11-15"), "forbidden"},
+		{"of tomorrow", world.TeacherID, "POST /corrections", fix(world.AniID, world.Tuesday), "forbidden"},
+		{"of the teacher's own day", world.TeacherID, "POST /corrections", fix(world.TeacherID, world.Monday), "own_case"},
+		{"of the admin's own day", world.AdminID, "POST /corrections", fix(world.AdminID, world.Monday), "own_case"},
+		{"an admin requests", world.AdminID, "POST /notes", note(world.AdminID, world.Monday, ""), ""},
+		{"and cannot approve either", world.AdminID, "PATCH /notes/3", approve, "own_case"},
 	} {
-		r := s.send(c.who, c.request, c.body)
-		if (c.problem == "") != (r.StatusCode < 300) || (c.problem != "" && r.code() != c.problem) {
-			t.Errorf("%s: %d %s", c.name, r.StatusCode, r.body)
+		r := s.Send(c.who, c.request, c.body)
+		if (c.problem == "") != (r.StatusCode < 300) || (c.problem != "" && r.Code() != c.problem) {
+			t.Errorf("%s: %d %s", c.name, r.StatusCode, r.Bytes)
 		}
 	}
 	for query, want := range map[string]string{
 		"state=requested": "[3]", "user_id=3": "[1 2]", "date=2026-11-16": "[2]", "from=2026-11-17": "[1 3]", "limit=1&cursor=1": "[2]",
 	} {
-		if got := ids(s.must(adminID, "GET /notes?"+query, ""), "id"); fmt.Sprint(got) != want {
+		if got := world.IDs(s.Must(world.AdminID, "GET /notes?"+query, ""), "id"); fmt.Sprint(got) != want {
 			t.Errorf("%s: %v, want %s", query, got, want)
 		}
 	}
@@ -139,28 +140,28 @@ func TestWhoMayEnterWhichFact(t *testing.T) {
 
 func TestChangeOfAFactThatWasChangedMeanwhileIsRefused(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	seq, err := s.must(adminID, "GET /schedules/1", "").doc["seq"].(json.Number).Int64()
+	s := world.NewSchool(t)
+	seq, err := s.Must(world.AdminID, "GET /schedules/1", "").Doc["seq"].(json.Number).Int64()
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.node.set(func(n *fakeNode) {
-		n.onPropose = func(r cluster.Request) error {
+	s.Node.Set(func(n *world.FakeNode) {
+		n.OnPropose = func(r cluster.Request) error {
 			r.Command.Key, r.Command.Body = "", attendance.PutFact{ID: 1, Seq: uint64(seq), Content: attendance.Schedule{Name: "first"}}
-			_, err := n.apply(r)
+			_, err := n.Apply(r)
 			return err
 		}
 	})
 	for range 2 {
-		r := s.send(adminID, "PATCH /schedules/1", `{`+weekFrom(monday, laterDay)+`}`, "Idempotency-Key", key1)
-		s.want(r, http.StatusConflict, "fact_changed")
+		r := s.Send(world.AdminID, "PATCH /schedules/1", `{`+world.WeekFrom(world.Monday, world.LaterDay)+`}`, "Idempotency-Key", world.Key1)
+		s.Want(r, http.StatusConflict, "fact_changed")
 	}
 }
 
 func TestInvalidFactsNameTheirFieldOrReason(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	week := func(sessions string) string { return `{` + weekFrom(monday, sessions) + `}` }
+	s := world.NewSchool(t)
+	week := func(sessions string) string { return `{` + world.WeekFrom(world.Monday, sessions) + `}` }
 	for _, c := range [][3]string{
 		{"POST /schedules", `{"name":"A"}`, "since"},
 		{"PATCH /schedules/1", `{"since":"2026-11-23","week":[[]]}`, "not_week"},
@@ -189,8 +190,8 @@ func TestInvalidFactsNameTheirFieldOrReason(t *testing.T) {
 			"is after out",
 		},
 	} {
-		if r := s.send(adminID, c[0], c[1]); r.StatusCode/100 != 4 || !bytes.Contains(r.body, []byte(`:"`+c[2]+`"`)) {
-			t.Errorf("%s %s: want %s: %s", c[0], c[1], c[2], r.body)
+		if r := s.Send(world.AdminID, c[0], c[1]); r.StatusCode/100 != 4 || !bytes.Contains(r.Bytes, []byte(`:"`+c[2]+`"`)) {
+			t.Errorf("%s %s: want %s: %s", c[0], c[1], c[2], r.Bytes)
 		}
 	}
 }

@@ -16,8 +16,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/http/world"
 	"github.com/hadir-school/hadir/tests/longtest"
 )
 
@@ -58,7 +58,7 @@ var mistakes = map[string]func(*schoolPair) []int{
 
 // The pair adds a teacher and some pupils to the sample school.
 const (
-	pairTeacher = goneID + 1 + iota // is the homeroom teacher of X-2, and has the front desk
+	pairTeacher = world.GoneID + 1 + iota // is the homeroom teacher of X-2, and has the front desk
 	pairFirstPupil
 	pairPupils = 8
 )
@@ -75,28 +75,28 @@ type schoolPair struct {
 
 func newSchoolPair(t *testing.T, r *rand.Rand) *schoolPair {
 	t.Helper()
-	first, err := attendance.ParseDay(monday)
+	first, err := attendance.ParseDay(world.Monday)
 	if err != nil {
 		t.Fatal(err)
 	}
 	p := &schoolPair{
 		Rand: r, t: t, erring: &office{}, twin: &office{}, first: first, today: first,
-		classes: map[int][]int{1: {aniID, budiID}, 2: {citraID}}, called: make(map[string]bool),
+		classes: map[int][]int{1: {world.AniID, world.BudiID}, 2: {world.CitraID}}, called: make(map[string]bool),
 	}
-	p.erring.school, p.erring.importer = newImportingSchool(t)
-	p.twin.school, p.twin.importer = newImportingSchool(t)
+	p.erring.School, p.erring.importer = newImportingSchool(t)
+	p.twin.School, p.twin.importer = newImportingSchool(t)
 
-	p.both(adminID, "POST /users", `{"name":"Piket","role":"teacher"}`)
-	p.both(adminID, "POST /groups/2/join", `{"users":[%d],"as_teachers":true,"since":"2026-11-01"}`, pairTeacher)
-	p.both(adminID, "POST /duties", `{"user_id":%d,"kind":"front_desk","first":%q,"last":"2027-06-30"}`,
-		pairTeacher, monday)
+	p.both(world.AdminID, "POST /users", `{"name":"Piket","role":"teacher"}`)
+	p.both(world.AdminID, "POST /groups/2/join", `{"users":[%d],"as_teachers":true,"since":"2026-11-01"}`, pairTeacher)
+	p.both(world.AdminID, "POST /duties", `{"user_id":%d,"kind":"front_desk","first":%q,"last":"2027-06-30"}`,
+		pairTeacher, world.Monday)
 	for id := pairFirstPupil; id < pairFirstPupil+pairPupils; id++ {
 		class := 1 + id%2
 		p.classes[class] = append(p.classes[class], id)
-		p.both(adminID, "POST /users", `{"name":%q,"role":"student","identifiers":[{"kind":"nis","value":"%d"}]}`,
+		p.both(world.AdminID, "POST /users", `{"name":%q,"role":"student","identifiers":[{"kind":"nis","value":"%d"}]}`,
 			pairName(id), 1000+id)
-		p.both(adminID, fmt.Sprintf("POST /groups/%d/join", class), `{"users":[%d],"since":"2026-11-01"}`, id)
-		p.both(adminID, "POST /guardians", `{"user_id":%d,"name":"Ibu","phone":"0812345600%02d"}`, id, id)
+		p.both(world.AdminID, fmt.Sprintf("POST /groups/%d/join", class), `{"users":[%d],"since":"2026-11-01"}`, id)
+		p.both(world.AdminID, "POST /guardians", `{"user_id":%d,"name":"Ibu","phone":"0812345600%02d"}`, id, id)
 	}
 	p.liveDay(nil)
 	return p
@@ -111,8 +111,8 @@ func pairName(id int) string {
 // both sends a request to both schools.
 func (p *schoolPair) both(who int, request, format string, args ...any) {
 	p.t.Helper()
-	p.erring.must(who, request, fmt.Sprintf(format, args...))
-	p.twin.must(who, request, fmt.Sprintf(format, args...))
+	p.erring.Must(who, request, fmt.Sprintf(format, args...))
+	p.twin.Must(who, request, fmt.Sprintf(format, args...))
 }
 
 // err sends a request to the erring school alone.
@@ -120,17 +120,17 @@ func (p *schoolPair) err(request, format string, args ...any) {
 	p.t.Helper()
 	body := fmt.Sprintf(format, args...)
 	p.t.Log(p.today, request, body)
-	p.erring.must(adminID, request, body)
+	p.erring.Must(world.AdminID, request, body)
 }
 
 // at sets the clocks, and gives everybody a new session.
 func (p *schoolPair) at(clock string) {
 	for _, o := range []*office{p.erring, p.twin} {
-		o.setClock(p.today.String(), clock)
-		o.node.setUp(p.t, attendance.BeginDay{})
-		for id := adminID; id < pairFirstPupil+pairPupils; id++ {
-			epoch := o.storedUser(uint64(id)).SignInEpoch
-			o.token[id] = signToken(bytes.Repeat([]byte{7}, 32), uint64(id), epoch, 0, o.clock.Now().AddDate(0, 0, 1))
+		o.SetClock(p.today.String(), clock)
+		o.Node.SetUp(p.t, attendance.BeginDay{})
+		for id := world.AdminID; id < pairFirstPupil+pairPupils; id++ {
+			epoch := o.StoredUser(uint64(id)).SignInEpoch
+			o.Token[id] = world.SignToken(bytes.Repeat([]byte{7}, 32), uint64(id), epoch, 0, o.Clock.Now().AddDate(0, 0, 1))
 		}
 	}
 }
@@ -174,7 +174,7 @@ func (p *schoolPair) liveDay(except []int) {
 		pupils = slices.DeleteFunc(pupils, func(id int) bool {
 			comes := p.IntN(oneIn) == 0
 			if comes {
-				p.both(deviceID, "POST /checkins", `{"user_id":%d,"type":"in"}`, id)
+				p.both(world.DeviceID, "POST /checkins", `{"user_id":%d,"type":"in"}`, id)
 			}
 			return comes
 		})
@@ -184,7 +184,7 @@ func (p *schoolPair) liveDay(except []int) {
 	arrive("07:20", 3)
 	for class := 1; class <= len(p.classes); class++ {
 		if p.IntN(2) == 0 && !slices.ContainsFunc(p.classes[class], isExcepted) {
-			p.both(adminID, "POST /roll-calls", `{"group_id":%d,"date":%q,"marks":[%s]}`,
+			p.both(world.AdminID, "POST /roll-calls", `{"group_id":%d,"date":%q,"marks":[%s]}`,
 				class, p.today, p.marks(class))
 			p.called[fmt.Sprint(class, p.today)] = true
 		}
@@ -193,18 +193,18 @@ func (p *schoolPair) liveDay(except []int) {
 	for _, id := range pupils {
 		switch p.IntN(4) {
 		case 0:
-			p.both(adminID, "POST /notes", `{"user_id":%d,"first":%q,"last":%q,"code":"sick"}`, id, p.today, p.today+1)
+			p.both(world.AdminID, "POST /notes", `{"user_id":%d,"first":%q,"last":%q,"code":"sick"}`, id, p.today, p.today+1)
 		case 1:
-			p.both(adminID, "POST /corrections", `{"user_id":%d,"date":%q,"code":"excused","reason":"x"}`, id, p.today)
+			p.both(world.AdminID, "POST /corrections", `{"user_id":%d,"date":%q,"code":"excused","reason":"x"}`, id, p.today)
 		}
 	}
 }
 
 func (p *schoolPair) mistakeAndUndo(kind string) {
 	p.at("09:30")
-	before := p.erring.storedMeta().Seq
+	before := p.erring.StoredMeta().Seq
 	people := mistakes[kind](p)
-	seq := p.erring.storedMeta().Seq
+	seq := p.erring.StoredMeta().Seq
 	if seq == before {
 		p.t.Fatalf("the wrong %s has stored nothing", kind)
 	}
@@ -222,7 +222,7 @@ func (p *schoolPair) mistakeAndUndo(kind string) {
 	p.liveDay(nil)
 }
 
-// wrongRollCall saves a roll call that should not exist, once or twice.
+// world.WrongRollCall saves a roll call that should not exist, once or twice.
 func (p *schoolPair) wrongRollCall() []int {
 	class, day := 1+p.IntN(2), p.recentDay()
 	for p.called[fmt.Sprint(class, day)] {
@@ -259,7 +259,7 @@ func (p *schoolPair) wrongGroupLeave() []int {
 func (p *schoolPair) lastDay() attendance.Day { return p.recentDay() + attendance.Day(p.IntN(4)) }
 
 func (p *schoolPair) wrongDeparture() []int {
-	id, last := anyOf(p.Rand, anyOf(p.Rand, p.pupils()...), teacherID, pairTeacher), p.lastDay()
+	id, last := anyOf(p.Rand, anyOf(p.Rand, p.pupils()...), world.TeacherID, pairTeacher), p.lastDay()
 	p.t.Log(p.today, id, "leaves after", last)
 	page := p.erring.submit(p.erring.fill(p.erring.open(fmt.Sprint("/admin/people/", id)), "last_day", last), "active")
 	if len(page.Texts("past")) > 0 {
@@ -275,9 +275,9 @@ func (p *schoolPair) wrongDepartures() []int {
 	people, last := []int{anyOf(p.Rand, p.classes[1]...), anyOf(p.Rand, p.classes[2]...)}, p.lastDay()
 	p.t.Log(p.today, people, "leave after", last)
 	form := fmt.Sprintf("last_day=%s&pick.%d=on&pick.%d=on", last, people[0], people[1])
-	page := p.erring.posted("/admin/people/leavers", form, http.StatusOK)
+	page := p.erring.Posted("/admin/people/leavers", form, http.StatusOK)
 	if since := pastSinceField.FindStringSubmatch(page); since != nil {
-		p.erring.posted("/admin/people/leavers", form+"&past_since="+since[1], http.StatusOK)
+		p.erring.Posted("/admin/people/leavers", form+"&past_since="+since[1], http.StatusOK)
 	}
 	return people
 }
@@ -293,8 +293,8 @@ func (p *schoolPair) wrongImport() []int {
 	query := fmt.Sprintf(format, p.recentDay(), p.IntN(2) == 0)
 	query += "&matches=" + url.QueryEscape(`{"*":"new"}`)
 	p.t.Log(p.today, query, file)
-	if report := p.erring.importer.finish(p.erring.importer.send(file, query)); report.Created != 3 {
-		p.t.Fatalf("the import: %s", outcomes(report))
+	if report := p.erring.importer.Finish(p.erring.importer.Send(file, query)); report.Created != 3 {
+		p.t.Fatalf("the import: %s", world.Outcomes(report))
 	}
 	return p.pupils()
 }
@@ -328,12 +328,12 @@ func (p *schoolPair) reports() []string {
 // compare demands the same status and content from both schools, for each report and viewer.
 func (p *schoolPair) compare(when string) {
 	p.t.Helper()
-	p.at(p.erring.clock.Now().In(jakartaZone).Format("15:04"))
-	for _, viewer := range []int{adminID, teacherID, pairTeacher, aniID} {
+	p.at(p.erring.Clock.Now().In(world.JakartaZone).Format("15:04"))
+	for _, viewer := range []int{world.AdminID, world.TeacherID, pairTeacher, world.AniID} {
 		for _, path := range p.reports() {
-			got, want := p.erring.send(viewer, "GET "+path, ""), p.twin.send(viewer, "GET "+path, "")
-			if viewer == adminID && want.StatusCode != http.StatusOK {
-				p.t.Fatalf("%s: %s", path, want.body)
+			got, want := p.erring.Send(viewer, "GET "+path, ""), p.twin.Send(viewer, "GET "+path, "")
+			if viewer == world.AdminID && want.StatusCode != http.StatusOK {
+				p.t.Fatalf("%s: %s", path, want.Bytes)
 			}
 			if diff := cmp.Diff(p.contentOf(want), p.contentOf(got)); diff != "" {
 				p.t.Fatalf("%s, %s: %s differs for user %d (-twin +erring):\n%s", p.today, when, path, viewer, diff)
@@ -346,10 +346,10 @@ func (p *schoolPair) compare(when string) {
 var historyFields = []string{"seq", "id", "index", "types", "created_at", "updated_at", "instance"}
 
 // contentOf returns the status and the document of a response, without historyFields.
-func (p *schoolPair) contentOf(r reply) string {
+func (p *schoolPair) contentOf(r world.Reply) string {
 	p.t.Helper()
-	deleteFields(r.doc, historyFields)
-	text, err := json.MarshalIndent(r.doc, "", " ")
+	deleteFields(r.Doc, historyFields)
+	text, err := json.MarshalIndent(r.Doc, "", " ")
 	if err != nil {
 		p.t.Fatal(err)
 	}

@@ -1,19 +1,18 @@
-// Package http contains the black-box tests of package httpapi: the JSON API, the stream and the pages.
+// Package http contains the black-box tests of the JSON API and the stream, and those that concern all pages. The tests
+// of one area of the pages stand beside it, below httpapi/pages. Both use package world.
 //
-// A test calls newWorld or newSchool, which run the real handlers and state machine on one fake in-process node.
-// Every JSON response is validated against openapi.yaml. After a full run, TestMain fails if any part of that
-// contract was not exercised. This check requires a single test binary, so all tests are in one package.
+// After a full run, TestMain fails if any part of the contract in openapi.yaml was not exercised. Only the tests of
+// this package count, so a test that covers a part of the contract belongs here even if it also opens a page.
 //
 // File names are prefixed by area:
 //
 //	access_    sign-in, sessions, passwords, API tokens and permissions
-//	admin_     settings, the setup checklist, the audit log and retention
 //	checkin_   check-ins, their evidence, their queue and their reviews
 //	contract_  the OpenAPI contract, invalid input, fuzz targets and TestMain
 //	day_       attendance codes, roll calls, leave, corrections and the front desk
 //	device_    kiosks, cards, wall displays, attendance machines and device clocks
 //	family_    guardians, their pages and the messages to them
-//	harness_   the fake node and the helpers that all areas share
+//	harness_   checks of package world
 //	import_    imports of people and calendars
 //	lesson_    lessons and the teaching journal
 //	outside_   the outside listener and the public address

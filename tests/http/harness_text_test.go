@@ -1,31 +1,10 @@
 package http_test
 
 import (
-	"regexp"
-	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/http/world"
 )
-
-// randomID matches a request id or the idempotency key of a form.
-var randomID = regexp.MustCompile(`\b([0-9a-f]{24}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})\b`)
-
-// withoutIDs masks the random ids in a response. Use it before checking that a short number is absent, because an id
-// can contain any digits by chance.
-func withoutIDs(text string) string { return randomID.ReplaceAllString(text, "(id)") }
-
-// escapeProse escapes the punctuation of a text as a template does. Otherwise "I'm here" would be absent from any HTML.
-// It leaves tags alone, so a test can require that "<script>" appears only in its escaped form.
-var escapeProse = strings.NewReplacer("'", "&#39;", "+", "&#43;", "&", "&amp;").Replace
-
-// wantNone checks that text contains none of the parts.
-func wantNone(t testing.TB, text string, parts ...string) {
-	t.Helper()
-	for _, part := range parts {
-		if strings.Contains(text, part) || strings.Contains(text, escapeProse(part)) {
-			t.Errorf("%q is in:\n%s", part, text)
-		}
-	}
-}
 
 func TestWithoutIDsMasksOnlyIDs(t *testing.T) {
 	t.Parallel()
@@ -34,7 +13,7 @@ func TestWithoutIDsMasksOnlyIDs(t *testing.T) {
 		`value="018f0000-0000-7890-8000-000000000001"`: `value="(id)"`,
 		"127.0.0.1:7401 6281234567890 0812-3456-7890":  "127.0.0.1:7401 6281234567890 0812-3456-7890",
 	} {
-		if got := withoutIDs(text); got != want {
+		if got := world.WithoutIDs(text); got != want {
 			t.Errorf("withoutIDs(%q) = %q, want %q", text, got, want)
 		}
 	}

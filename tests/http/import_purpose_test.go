@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 func warningsOf(r roster.Report) string {
@@ -33,9 +34,9 @@ func TestImportMovesToTheNewClassOrWarns(t *testing.T) {
 		{"Kelas,Wali Kelas,Peringkat Kelas,Naik Kelas", "X-1,Guru,3,Ya", "unchanged", ""},
 	} {
 		file := fmt.Sprintf("Nama,Email,%s\nAni,ani@sekolah.test,%s", tt.titles, tt.cells)
-		w := newImportWorld(t)
-		report := w.importFile(file, "")
-		w.wantOutcomes(report, tt.outcome)
+		w := world.NewImportWorld(t)
+		report := w.ImportFile(file, "")
+		w.WantOutcomes(report, tt.outcome)
 		if got := warningsOf(report); got != tt.warnings {
 			t.Errorf("%s: warnings %q, want %q", tt.titles, got, tt.warnings)
 		}
@@ -44,12 +45,12 @@ func TestImportMovesToTheNewClassOrWarns(t *testing.T) {
 
 func TestImportWarnsOfAPupilWhoMissesAPromotion(t *testing.T) {
 	t.Parallel()
-	w := newImportWorld(t)
-	w.want(w.promote(1, 2, 9, ""), http.StatusOK, "")
-	if got := warningsOf(w.importFile("nama,nis,kelas\nMurid Pindahan,3001,X-1", "")); got != "not_promoted" {
+	w := world.NewImportWorld(t)
+	w.Want(w.Promote(1, 2, 9, ""), http.StatusOK, "")
+	if got := warningsOf(w.ImportFile("nama,nis,kelas\nMurid Pindahan,3001,X-1", "")); got != "not_promoted" {
 		t.Errorf("a pupil from today on has the warnings %q", got)
 	}
-	if got := warningsOf(w.importFile("nama,nis,kelas\nTunas Muda,4002,X-1", "on="+w.day(9))); got != "" {
+	if got := warningsOf(w.ImportFile("nama,nis,kelas\nTunas Muda,4002,X-1", "on="+w.Day(9))); got != "" {
 		t.Errorf("a pupil of the next year has the warnings %q", got)
 	}
 }

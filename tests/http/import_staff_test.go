@@ -7,54 +7,55 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 const teacherList = "Nama Guru,NUPTK\nSri,9999000000002001\nWahid,9999000000002002\n"
 
 func TestImportedTeachersJoinANewDepartmentOnce(t *testing.T) {
 	t.Parallel()
-	w := newImportWorld(t)
-	r := w.importFile(teacherList, "")
-	if fmt.Sprint(r.NewGroups) != "[Guru]" || len(w.members(3, store.Member)) != 2 {
-		t.Fatalf("new groups %v with the members %v", r.NewGroups, w.members(3, store.Member))
+	w := world.NewImportWorld(t)
+	r := w.ImportFile(teacherList, "")
+	if fmt.Sprint(r.NewGroups) != "[Guru]" || len(w.Members(3, store.Member)) != 2 {
+		t.Fatalf("new groups %v with the members %v", r.NewGroups, w.Members(3, store.Member))
 	}
 
 	// A teacher who was taken out stays out.
-	w.clock.Advance(48 * time.Hour)
-	w.token[adminID] = w.longToken(adminID)
+	w.Clock.Advance(48 * time.Hour)
+	w.Token[world.AdminID] = w.LongToken(world.AdminID)
 	body := fmt.Sprintf(`{"remove_members":[%d]}`, r.Items[0].ID)
-	w.want(w.do(adminID, "PATCH", "/api/v1/groups/3", body), http.StatusOK, "")
-	w.wantOutcomes(w.importFile(teacherList, ""), "unchanged, unchanged")
+	w.Want(w.Do(world.AdminID, "PATCH", "/api/v1/groups/3", body), http.StatusOK, "")
+	w.WantOutcomes(w.ImportFile(teacherList, ""), "unchanged, unchanged")
 }
 
 func TestDeletedDepartmentOfTheStaffDoesNotReturnWithAnImport(t *testing.T) {
 	t.Parallel()
-	w := newImportWorld(t)
-	w.importFile(teacherList, "")
-	w.clock.Advance(48 * time.Hour)
-	w.token[adminID] = w.longToken(adminID)
-	w.want(w.do(adminID, "DELETE", "/api/v1/groups/3", ""), http.StatusNoContent, "")
+	w := world.NewImportWorld(t)
+	w.ImportFile(teacherList, "")
+	w.Clock.Advance(48 * time.Hour)
+	w.Token[world.AdminID] = w.LongToken(world.AdminID)
+	w.Want(w.Do(world.AdminID, "DELETE", "/api/v1/groups/3", ""), http.StatusNoContent, "")
 
 	longer := teacherList + "Umi,9999000000002003\n"
-	r := w.importFile(longer, "")
-	w.wantOutcomes(r, "unchanged, unchanged, created")
+	r := w.ImportFile(longer, "")
+	w.WantOutcomes(r, "unchanged, unchanged, created")
 	if len(r.NewGroups) > 0 {
 		t.Errorf("new groups %v", r.NewGroups)
 	}
 
 	// Only the teacher who never had a department joins another one.
-	w.importFile("nama,email,peran,grup\nNur,nur@sekolah.test,guru,PTK\n", "")
-	w.wantOutcomes(w.importFile(longer, ""), "unchanged, unchanged, updated groups")
+	w.ImportFile("nama,email,peran,grup\nNur,nur@sekolah.test,guru,PTK\n", "")
+	w.WantOutcomes(w.ImportFile(longer, ""), "unchanged, unchanged, updated groups")
 }
 
 func TestImportedTeachersJoinTheDepartmentOfTheStaffAndNoClub(t *testing.T) {
 	t.Parallel()
-	w := newImportWorld(t)
-	w.importFile("nama,email,peran,grup\nAni,ani@sekolah.test,siswa,Pramuka\n"+
+	w := world.NewImportWorld(t)
+	w.ImportFile("nama,email,peran,grup\nAni,ani@sekolah.test,siswa,Pramuka\n"+
 		"Umi,umi@sekolah.test,guru,Pramuka\nBayu,bayu@sekolah.test,guru,Pramuka\nNur,nur@sekolah.test,guru,PTK\n", "")
 
-	r := w.importFile(teacherList, "")
-	club, staff := w.members(3, store.Member), w.members(4, store.Member)
+	r := w.ImportFile(teacherList, "")
+	club, staff := w.Members(3, store.Member), w.Members(4, store.Member)
 	if len(r.NewGroups) > 0 || len(club) != 3 || len(staff) != 3 {
 		t.Errorf("new groups %v, club %v, staff %v", r.NewGroups, club, staff)
 	}
@@ -62,12 +63,12 @@ func TestImportedTeachersJoinTheDepartmentOfTheStaffAndNoClub(t *testing.T) {
 
 func TestImportedTeachersPreferTheDepartmentWithTheirName(t *testing.T) {
 	t.Parallel()
-	w := newImportWorld(t)
-	w.importFile("nama,email,peran,grup\nUmi,umi@sekolah.test,guru,Satpam\n"+
+	w := world.NewImportWorld(t)
+	w.ImportFile("nama,email,peran,grup\nUmi,umi@sekolah.test,guru,Satpam\n"+
 		"Bayu,bayu@sekolah.test,guru,Satpam\nNur,nur@sekolah.test,guru,Guru\n", "")
 
-	w.importFile(teacherList, "")
-	if guards, staff := w.members(3, store.Member), w.members(4, store.Member); len(guards) != 2 || len(staff) != 3 {
+	w.ImportFile(teacherList, "")
+	if guards, staff := w.Members(3, store.Member), w.Members(4, store.Member); len(guards) != 2 || len(staff) != 3 {
 		t.Errorf("guards %v, staff %v", guards, staff)
 	}
 }

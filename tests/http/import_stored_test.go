@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 // This test guards stored data: a job waits in Redis while its nodes are upgraded.
@@ -25,22 +26,22 @@ func TestImportThatAnEarlierReleaseQueuedKeepsItsOptions(t *testing.T) {
 		"dry run of 0.2.0": {spec: `{"dry_run":true,` + common + `}`, login: "260101", isDryRun: true},
 		"0.3.0":            {spec: `{"dry_run":false,` + common + `,"Previewed":0,` + mapping + `}`, login: "260102"},
 	} {
-		w := newImportWorld(t)
-		task := jobs.Task{Kind: "import", Owner: adminID, Spec: []byte(c.spec), File: []byte(file)}
-		job, err := w.jobs.Start(t.Context(), task)
+		w := world.NewImportWorld(t)
+		task := jobs.Task{Kind: "import", Owner: world.AdminID, Spec: []byte(c.spec), File: []byte(file)}
+		job, err := w.Jobs.Start(t.Context(), task)
 		if err != nil {
 			t.Fatal(err)
 		}
-		w.work()
+		w.Work()
 
 		var r roster.Report
-		if err := json.Unmarshal(w.get(adminID, "/api/v1/jobs/"+job.ID+"/result").body, &r); err != nil {
+		if err := json.Unmarshal(w.Get(world.AdminID, "/api/v1/jobs/"+job.ID+"/result").Bytes, &r); err != nil {
 			t.Fatal(err)
 		}
 		if r.Created != 1 || r.Slips != 1 || r.Items[0].Login != c.login {
 			t.Errorf("%s: %+v", name, r)
 		}
-		if n := w.node.proposals(); (n == 0) != c.isDryRun {
+		if n := w.Node.Proposals(); (n == 0) != c.isDryRun {
 			t.Errorf("%s: %d proposals", name, n)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/stream"
 	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 // visitorAt returns the header of a tunnel for the nth visitor, who has sent a forged address of the school.
@@ -24,27 +25,27 @@ func visitorAt(n int) []string {
 func TestHeadersEarnNoTrustOutside(t *testing.T) {
 	t.Parallel()
 	everywhere := []netip.Prefix{netip.MustParsePrefix("0.0.0.0/0")}
-	w := newWorld(t, func(c *httpapi.Config) { c.MetricsAllow, c.TrustedProxies = everywhere, everywhere })
-	w.tokenOf(aniID)
-	out := w.outside(forMembers)
+	w := world.New(t, func(c *httpapi.Config) { c.MetricsAllow, c.TrustedProxies = everywhere, everywhere })
+	w.TokenOf(world.AniID)
+	out := w.Outside(world.ForMembers)
 
 	for _, header := range [][]string{nil, {"X-Forwarded-For", "127.0.0.1"}} {
-		out.want(out.do(0, "GET", "/metrics", "", header...), http.StatusForbidden, "school_only")
-		out.want(out.do(0, "GET", "/health", "", header...), http.StatusForbidden, "school_only")
+		out.Want(out.Do(0, "GET", "/metrics", "", header...), http.StatusForbidden, "school_only")
+		out.Want(out.Do(0, "GET", "/health", "", header...), http.StatusForbidden, "school_only")
 	}
-	_, r := out.dial(aniID, "", "Origin", "https://evil.test", "X-Forwarded-Host", "evil.test")
-	out.want(r, http.StatusForbidden, "cross_origin")
+	_, r := out.Dial(world.AniID, "", "Origin", "https://evil.test", "X-Forwarded-Host", "evil.test")
+	out.Want(r, http.StatusForbidden, "cross_origin")
 }
 
 func TestCookiesOutsideAreSecureUnderAPublicHTTPSAddress(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := world.New(t)
 	for _, tc := range []struct {
 		address, proto string
 		want           bool
-	}{{publicOrigin, "", true}, {"", "https", true}, {"", "", false}} {
-		out := w.outside(home.Settings{IsOpen: true, AdmitsMembers: true, Address: tc.address})
-		cookies := out.signIn(emails[aniID], testPassword, "X-Forwarded-Proto", tc.proto).Cookies()
+	}{{world.PublicOrigin, "", true}, {"", "https", true}, {"", "", false}} {
+		out := w.Outside(home.Settings{IsOpen: true, AdmitsMembers: true, Address: tc.address})
+		cookies := out.SignIn(world.Emails[world.AniID], world.TestPassword, "X-Forwarded-Proto", tc.proto).Cookies()
 		if len(cookies) != 2 || cookies[0].Secure != tc.want || cookies[1].Secure != tc.want {
 			t.Errorf("%+v: %v", tc, cookies)
 		}
@@ -54,147 +55,147 @@ func TestCookiesOutsideAreSecureUnderAPublicHTTPSAddress(t *testing.T) {
 // Tailscale, cloudflared and Caddy keep the header Host. nginx replaces it by default, as the test's client does.
 func TestOriginIsCheckedWhetherOrNotTheTunnelKeepsTheHost(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	cookie := "hadir_session=" + w.tokenOf(aniID)
-	out := w.outside(forMembers)
+	w := world.New(t)
+	cookie := "hadir_session=" + w.TokenOf(world.AniID)
+	out := w.Outside(world.ForMembers)
 
 	for origin, isOwn := range map[string]bool{
-		publicOrigin: true, out.url: true,
-		"https://evil.test": false, publicOrigin + ".evil.test": false, "null": false,
+		world.PublicOrigin: true, out.URL: true,
+		"https://evil.test": false, world.PublicOrigin + ".evil.test": false, "null": false,
 	} {
 		header := []string{"Cookie", cookie, "Origin", origin}
-		if r := out.do(0, "POST", "/api/v1/checkins", checkInBody, header...); (r.code() != "cross_origin") != isOwn {
-			t.Errorf("check-in from %s: %s", origin, r.body)
+		if r := out.Do(0, "POST", "/api/v1/checkins", world.CheckInBody, header...); (r.Code() != "cross_origin") != isOwn {
+			t.Errorf("check-in from %s: %s", origin, r.Bytes)
 		}
 		if isOwn {
-			out.subscribe(0, "", header...).next("hello")
+			out.Subscribe(0, "", header...).Next("hello")
 			continue
 		}
-		_, r := out.dial(0, "", header...)
-		out.want(r, http.StatusForbidden, "cross_origin")
+		_, r := out.Dial(0, "", header...)
+		out.Want(r, http.StatusForbidden, "cross_origin")
 	}
-	w.want(w.do(0, "POST", "/api/v1/checkins", checkInBody, "Origin", publicOrigin), 403, "cross_origin")
+	w.Want(w.Do(0, "POST", "/api/v1/checkins", world.CheckInBody, "Origin", world.PublicOrigin), 403, "cross_origin")
 }
 
 func TestOutsideCannotTestAnAdministratorsOrAFirstPassword(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := world.New(t)
 	const first = "dari sekolah"
-	w.want(w.do(adminID, "POST", "/api/v1/users/4/password", `{"password":"`+first+`"}`), http.StatusNoContent, "")
-	atSchool := fmt.Sprint(w.signIn(emails[budiID], first).at("token"))
-	out := w.outside(forMembers)
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/users/4/password", `{"password":"`+first+`"}`), http.StatusNoContent, "")
+	atSchool := fmt.Sprint(w.SignIn(world.Emails[world.BudiID], first).At("token"))
+	out := w.Outside(world.ForMembers)
 
-	wrong := out.signIn(emails[aniID], "salah")
-	for login, password := range map[string]string{emails[adminID]: testPassword, emails[budiID]: first} {
-		r := out.signIn(login, password)
-		if r.StatusCode != wrong.StatusCode || r.at("detail") != wrong.at("detail") || len(r.Cookies()) > 0 {
-			t.Errorf("%s: %s", login, r.body)
+	wrong := out.SignIn(world.Emails[world.AniID], "salah")
+	for login, password := range map[string]string{world.Emails[world.AdminID]: world.TestPassword, world.Emails[world.BudiID]: first} {
+		r := out.SignIn(login, password)
+		if r.StatusCode != wrong.StatusCode || r.At("detail") != wrong.At("detail") || len(r.Cookies()) > 0 {
+			t.Errorf("%s: %s", login, r.Bytes)
 		}
-		if checked := out.guesses(20, login); checked != 9 { // The right password has counted as a wrong one.
+		if checked := out.Guesses(20, login); checked != 9 { // The right password has counted as a wrong one.
 			t.Errorf("%s: %d more passwords were checked", login, checked)
 		}
-		w.want(w.signIn(login, password), http.StatusOK, "")
+		w.Want(w.SignIn(login, password), http.StatusOK, "")
 	}
 
-	out.want(out.do(0, "GET", "/api/v1/session", "", "Authorization", "Bearer "+atSchool), 401, "unauthenticated")
-	out.want(out.signIn(emails[teacherID], testPassword), http.StatusOK, "")
-	_, page := getPage(out, out.browser(), "/?lang=en")
-	wantParts(t, page, "Admins can sign in only")
-	wantNone(t, page, testPassword)
+	out.Want(out.Do(0, "GET", "/api/v1/session", "", "Authorization", "Bearer "+atSchool), 401, "unauthenticated")
+	out.Want(out.SignIn(world.Emails[world.TeacherID], world.TestPassword), http.StatusOK, "")
+	_, page := world.GetPage(out, out.Browser(), "/?lang=en")
+	world.WantParts(t, page, "Admins can sign in only")
+	world.WantNone(t, page, world.TestPassword)
 }
 
 func TestWrongPasswordsFromOutsideCountForEachVisitor(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.clock.Freeze()
-	own := w.knownBrowser(aniID)
-	out := w.outside(forMembers)
+	w := world.New(t)
+	w.Clock.Freeze()
+	own := knownBrowser(w, world.AniID)
+	out := w.Outside(world.ForMembers)
 
-	if checked := out.guesses(15, emails[aniID], visitorAt(1)...); checked != 10 {
+	if checked := out.Guesses(15, world.Emails[world.AniID], visitorAt(1)...); checked != 10 {
 		t.Errorf("one visitor had %d tries", checked)
 	}
-	out.want(out.signIn(emails[aniID], testPassword, visitorAt(2)...), http.StatusOK, "")
-	out.want(out.signIn(emails[budiID], testPassword, visitorAt(1)...), http.StatusOK, "")
+	out.Want(out.SignIn(world.Emails[world.AniID], world.TestPassword, visitorAt(2)...), http.StatusOK, "")
+	out.Want(out.SignIn(world.Emails[world.BudiID], world.TestPassword, visitorAt(1)...), http.StatusOK, "")
 
 	checked := 0
 	for n := range 12 { // One household has all these addresses.
-		checked += out.guesses(1, emails[aniID], "X-Forwarded-For", fmt.Sprintf("2001:db8::%x", n+1))
+		checked += out.Guesses(1, world.Emails[world.AniID], "X-Forwarded-For", fmt.Sprintf("2001:db8::%x", n+1))
 	}
 	if checked != 10 {
 		t.Errorf("one network had %d tries", checked)
 	}
 
 	for n := 3; n < 10; n++ {
-		checked += out.guesses(10, emails[aniID], visitorAt(n)...)
+		checked += out.Guesses(10, world.Emails[world.AniID], visitorAt(n)...)
 	}
 	if checked != 40 {
 		t.Errorf("the other visitors together had %d tries", checked)
 	}
-	out.want(out.signIn(emails[aniID], testPassword, append(own, visitorAt(1)...)...), http.StatusOK, "")
-	w.want(w.signIn(emails[aniID], testPassword), http.StatusOK, "")
+	out.Want(out.SignIn(world.Emails[world.AniID], world.TestPassword, append(own, visitorAt(1)...)...), http.StatusOK, "")
+	w.Want(w.SignIn(world.Emails[world.AniID], world.TestPassword), http.StatusOK, "")
 }
 
 // tryLink sends digits for Ani's link, and checks the status.
-func (w *world) tryLink(digits string, status int, header ...string) {
-	w.t.Helper()
-	header = append(header, "Content-Type", formMedia)
-	w.want(w.do(0, "POST", "/family", "k="+anisLink.Code()+"&digits="+digits, header...), status, "")
+func tryLink(w *world.World, digits string, status int, header ...string) {
+	w.T.Helper()
+	header = append(header, "Content-Type", world.FormMedia)
+	w.Want(w.Do(0, "POST", "/family", "k="+world.AnisLink.Code()+"&digits="+digits, header...), status, "")
 }
 
 func TestWrongDigitsFromOutsideLockOnlyTheVisitor(t *testing.T) {
 	t.Parallel()
-	s, _ := newFamily(t)
-	out := s.outside(forGuardians)
+	s, _ := world.NewFamily(t)
+	out := s.Outside(world.ForGuardians)
 	exhaust := func(visitor int) {
 		for range attendance.MaxWrongTries {
-			out.tryLink("0000", http.StatusForbidden, visitorAt(visitor)...)
+			tryLink(out, "0000", http.StatusForbidden, visitorAt(visitor)...)
 		}
-		out.tryLink("7890", http.StatusTooManyRequests, visitorAt(visitor)...)
+		tryLink(out, "7890", http.StatusTooManyRequests, visitorAt(visitor)...)
 	}
 
 	exhaust(1)
-	wantParts(t, string(s.must(teacherID, "GET /users/3/guardian-link", "").body), `"wrong_tries":5,"locked":true`)
-	out.tryLink("7890", http.StatusSeeOther, visitorAt(2)...)
+	world.WantParts(t, string(s.Must(world.TeacherID, "GET /users/3/guardian-link", "").Bytes), `"wrong_tries":5,"locked":true`)
+	tryLink(out, "7890", http.StatusSeeOther, visitorAt(2)...)
 
 	for visitor := 3; visitor < 7; visitor++ {
 		exhaust(visitor)
 	}
-	out.tryLink("7890", http.StatusTooManyRequests, visitorAt(7)...)
-	s.tryLink("7890", http.StatusSeeOther)
+	tryLink(out, "7890", http.StatusTooManyRequests, visitorAt(7)...)
+	tryLink(s.World, "7890", http.StatusSeeOther)
 
 	exhaust(8)
-	s.must(teacherID, "DELETE /users/3/guardian-link/lock", "")
-	out.tryLink("7890", http.StatusSeeOther, visitorAt(8)...)
+	s.Must(world.TeacherID, "DELETE /users/3/guardian-link/lock", "")
+	tryLink(out, "7890", http.StatusSeeOther, visitorAt(8)...)
 }
 
 func TestCheckInFromOutsideHasThatEvidence(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	s.setClock(monday, "06:50")
-	out := school{s.outside(forMembers)}
+	s := world.NewSchool(t)
+	s.SetClock(world.Monday, "06:50")
+	out := world.School{World: s.Outside(world.ForMembers)}
 
-	wantParts(t, string(out.must(aniID, "POST /checkins", `{"type":"in"}`).body), `"from_outside":true`)
-	wantNone(t, string(s.must(budiID, "POST /checkins", `{"type":"in"}`, visitorAt(1)...).body), "from_outside")
-	wantParts(t, string(s.must(adminID, "GET /logs", "").body), `"from_outside":true`)
-	wantParts(t, string(s.must(adminID, "GET /attendances?format=csv", "").body), ",true\r\n", ",false\r\n")
-	doubts := string(s.get(teacherID, "/doubts").body)
-	wantParts(t, doubts, `id="remote-3"`)
-	wantNone(t, doubts, `id="remote-4"`)
+	world.WantParts(t, string(out.Must(world.AniID, "POST /checkins", `{"type":"in"}`).Bytes), `"from_outside":true`)
+	world.WantNone(t, string(s.Must(world.BudiID, "POST /checkins", `{"type":"in"}`, visitorAt(1)...).Bytes), "from_outside")
+	world.WantParts(t, string(s.Must(world.AdminID, "GET /logs", "").Bytes), `"from_outside":true`)
+	world.WantParts(t, string(s.Must(world.AdminID, "GET /attendances?format=csv", "").Bytes), ",true\r\n", ",false\r\n")
+	doubts := string(s.Get(world.TeacherID, "/doubts").Bytes)
+	world.WantParts(t, doubts, `id="remote-3"`)
+	world.WantNone(t, doubts, `id="remote-4"`)
 
-	s.setClock(monday, "07:40")
-	claim := fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q}`, local(monday, "06:55"))
-	out.must(citraID, "POST /checkins", claim)
-	wantParts(t, string(s.get(adminID, "/reviews?lang=en").body), "over the internet")
+	s.SetClock(world.Monday, "07:40")
+	claim := fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q}`, world.Local(world.Monday, "06:55"))
+	out.Must(world.CitraID, "POST /checkins", claim)
+	world.WantParts(t, string(s.Get(world.AdminID, "/reviews?lang=en").Bytes), "over the internet")
 }
 
 func TestFloodFromOneVisitorLeavesTheOthersTheirShare(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.clock.Freeze()
-	out := w.outside(forGuardians)
+	w := world.New(t)
+	w.Clock.Freeze()
+	out := w.Outside(world.ForGuardians)
 	served := func(n int, header ...string) (count int) {
 		for range n {
-			if out.do(0, "GET", "/manifest.webmanifest", "", header...).StatusCode == http.StatusOK {
+			if out.Do(0, "GET", "/manifest.webmanifest", "", header...).StatusCode == http.StatusOK {
 				count++
 			}
 		}
@@ -207,13 +208,13 @@ func TestFloodFromOneVisitorLeavesTheOthersTheirShare(t *testing.T) {
 	if rest := served(260); rest != 120-61 {
 		t.Errorf("served %d requests without an address", rest)
 	}
-	page := out.do(0, "GET", "/family?lang=en", "", "Accept", "text/html")
-	if page.StatusCode != http.StatusServiceUnavailable || !strings.HasPrefix(string(page.body), "The server is busy") {
-		t.Errorf("page beyond the share: %d %s", page.StatusCode, page.body)
+	page := out.Do(0, "GET", "/family?lang=en", "", "Accept", "text/html")
+	if page.StatusCode != http.StatusServiceUnavailable || !strings.HasPrefix(string(page.Bytes), "The server is busy") {
+		t.Errorf("page beyond the share: %d %s", page.StatusCode, page.Bytes)
 	}
-	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
+	w.Want(w.CheckIn(world.AniID, world.Key1, world.CheckInBody), http.StatusCreated, "")
 
-	w.clock.Advance(time.Second)
+	w.Clock.Advance(time.Second)
 	if again := served(30, visitorAt(1)...); again != 20 {
 		t.Errorf("served %d requests a second later", again)
 	}
@@ -221,14 +222,14 @@ func TestFloodFromOneVisitorLeavesTheOthersTheirShare(t *testing.T) {
 
 func TestRefusedRequestHoldsNoConnectionForItsBody(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, func(c *httpapi.Config) { c.BodyTimeout = time.Hour })
-	w.clock.Freeze()
-	out := w.outside(forGuardians)
+	w := world.New(t, func(c *httpapi.Config) { c.BodyTimeout = time.Hour })
+	w.Clock.Freeze()
+	out := w.Outside(world.ForGuardians)
 	for range 150 {
-		out.do(0, "GET", "/manifest.webmanifest", "", visitorAt(1)...)
+		out.Do(0, "GET", "/manifest.webmanifest", "", visitorAt(1)...)
 	}
 
-	conn, err := net.Dial("tcp", strings.TrimPrefix(out.url, "http://"))
+	conn, err := net.Dial("tcp", strings.TrimPrefix(out.URL, "http://"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -248,12 +249,12 @@ func TestRefusedRequestHoldsNoConnectionForItsBody(t *testing.T) {
 
 func TestOneVisitorGetsFewRowsOfTheJournal(t *testing.T) {
 	t.Parallel()
-	w, journal, _ := withJournal(t)
-	out := w.outside(forGuardians)
+	w, journal, _ := world.WithJournal(t)
+	out := w.Outside(world.ForGuardians)
 	for range 30 {
-		out.do(0, "GET", "/metrics", "", visitorAt(1)...)
+		out.Do(0, "GET", "/metrics", "", visitorAt(1)...)
 	}
-	out.do(0, "GET", "/metrics", "", visitorAt(2)...)
+	out.Do(0, "GET", "/metrics", "", visitorAt(2)...)
 	if err := journal.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -266,19 +267,19 @@ func TestOneVisitorGetsFewRowsOfTheJournal(t *testing.T) {
 
 func TestStreamsFromOutsideHaveAShareAndEndWithTheWayIn(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, func(c *httpapi.Config) { c.StreamLimits = stream.Limits{PerPerson: 5, PerNode: 10} })
-	out := w.outside(forMembers)
-	remote := out.subscribe(aniID, "")
-	remote.next("hello")
-	_, r := out.dial(budiID, "")
-	out.want(r, http.StatusServiceUnavailable, "overloaded")
-	w.subscribe(budiID, "").next("hello")
+	w := world.New(t, func(c *httpapi.Config) { c.StreamLimits = stream.Limits{PerPerson: 5, PerNode: 10} })
+	out := w.Outside(world.ForMembers)
+	remote := out.Subscribe(world.AniID, "")
+	remote.Next("hello")
+	_, r := out.Dial(world.BudiID, "")
+	out.Want(r, http.StatusServiceUnavailable, "overloaded")
+	w.Subscribe(world.BudiID, "").Next("hello")
 
-	w.setHome(forGuardians)
-	if code := remote.closeCode(); code != 4003 {
+	w.SetHome(world.ForGuardians)
+	if code := remote.CloseCode(); code != 4003 {
 		t.Errorf("close code %d", code)
 	}
 	awaitClients(t, w, 1)
-	w.setHome(forMembers)
-	out.subscribe(budiID, "").next("hello")
+	w.SetHome(world.ForMembers)
+	out.Subscribe(world.BudiID, "").Next("hello")
 }

@@ -3,7 +3,6 @@ package http_test
 import (
 	"html"
 	"net/http"
-	"net/http/httptest"
 	"net/url"
 	"regexp"
 	"slices"
@@ -12,9 +11,9 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/tests/http/world"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -90,37 +89,16 @@ func routeList(text string) (routes []string) {
 	return routes
 }
 
-const publicOrigin = "https://hadir.example.org"
-
-var (
-	forGuardians = home.Settings{IsOpen: true, Address: publicOrigin}
-	forMembers   = home.Settings{IsOpen: true, Address: publicOrigin, AdmitsMembers: true}
-)
-
-// outside stores settings, and returns the same world as the visitors of a tunnel reach it.
-func (w *world) outside(way home.Settings) *world {
-	w.t.Helper()
-	w.setHome(way)
-	server := httptest.NewUnstartedServer(nil)
-	server.Config = httpapi.NewServer(http.HandlerFunc(w.api.ServeOutside), w.config.Log)
-	server.Start()
-	w.t.Cleanup(server.Close)
-
-	out := *w
-	out.url, out.transport = server.URL, server.Client().Transport
-	return &out
-}
-
 // isSchoolOnly reports whether a response is the problem or the page of a closed route.
-func isSchoolOnly(r reply) bool {
-	return r.StatusCode == http.StatusForbidden && strings.Contains(string(r.body), "school_only")
+func isSchoolOnly(r world.Reply) bool {
+	return r.StatusCode == http.StatusForbidden && strings.Contains(string(r.Bytes), "school_only")
 }
 
 // probeOutside sends the probe of a route about Ani, slowly enough for the share of the outside.
-func (m *matrix) probeOutside(route routeInfo, who int) reply {
-	m.t.Helper()
-	m.clock.Advance(5 * time.Millisecond)
-	return m.request(route, probes[route.Method+" "+route.Path], who, aniID)
+func (m *matrix) probeOutside(route world.RouteInfo, who int) world.Reply {
+	m.T.Helper()
+	m.Clock.Advance(5 * time.Millisecond)
+	return m.request(route, probes[route.Method+" "+route.Path], who, world.AniID)
 }
 
 func TestOnlyTheListedRoutesAreOpenOutside(t *testing.T) {
@@ -131,26 +109,26 @@ func TestOnlyTheListedRoutesAreOpenOutside(t *testing.T) {
 		callers []caller
 	}{
 		"closed":    {home.Settings{AdmitsMembers: true}, nil, columns[2:3]},
-		"guardians": {forGuardians, openToAll, columns[2:3]},
-		"members":   {forMembers, slices.Concat(openToAll, openToMembers), columns},
+		"guardians": {world.ForGuardians, openToAll, columns[2:3]},
+		"members":   {world.ForMembers, slices.Concat(openToAll, openToMembers), columns},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			m := newMatrix(t)
-			m.world = m.outside(tc.way)
+			m.World = m.Outside(tc.way)
 			unseen := slices.Clone(tc.open)
 
-			for _, route := range m.routes() {
+			for _, route := range m.Routes() {
 				key := route.Method + " " + route.Path
 				unseen = slices.DeleteFunc(unseen, func(other string) bool { return other == key })
-				isListed, before := slices.Contains(tc.open, key), m.node.proposals()
+				isListed, before := slices.Contains(tc.open, key), m.Node.Proposals()
 				for _, who := range tc.callers {
 					if r := m.probeOutside(route, who.user); isSchoolOnly(r) == isListed {
 						t.Errorf("%s as %s: status %d, listed as open: %t", key, who.name, r.StatusCode, isListed)
 						break
 					}
 				}
-				if !isListed && m.node.proposals() != before {
+				if !isListed && m.Node.Proposals() != before {
 					t.Errorf("%s is closed, and had an effect", key)
 				}
 			}
@@ -164,15 +142,15 @@ func TestOnlyTheListedRoutesAreOpenOutside(t *testing.T) {
 func TestAdministratorsAndTokensAreGuestsOutside(t *testing.T) {
 	t.Parallel()
 	m := newMatrix(t)
-	m.world = m.outside(forMembers)
-	for _, route := range m.routes() {
+	m.World = m.Outside(world.ForMembers)
+	for _, route := range m.Routes() {
 		if route.Outside == auth.Closed {
 			continue
 		}
 		guest := m.probeOutside(route, 0)
-		for _, who := range []int{adminID, scriptID, deviceID, displayID, kioskID, gateID} {
+		for _, who := range []int{world.AdminID, world.ScriptID, world.DeviceID, world.DisplayID, world.KioskID, world.GateID} {
 			r := m.probeOutside(route, who)
-			if r.StatusCode != guest.StatusCode && !route.IsFamily() || strings.Contains(string(r.body), `"member"`) {
+			if r.StatusCode != guest.StatusCode && !route.IsFamily() || strings.Contains(string(r.Bytes), `"member"`) {
 				t.Errorf("%s %s as %d: %d, want %d", route.Method, route.Path, who, r.StatusCode, guest.StatusCode)
 			}
 		}
@@ -187,24 +165,24 @@ func TestPagesOutsideOfferNothingThatIsClosed(t *testing.T) {
 	m := newMatrix(t)
 	today := attendance.Dates{First: 20_779, Last: 20_781}
 	for _, post := range []attendance.DutyKind{attendance.FrontDeskDuty, attendance.PrincipalDuty} {
-		m.node.setUp(t, attendance.PutFact{Content: attendance.Duty{UserID: teacherID, Post: post, Dates: today}})
+		m.Node.SetUp(t, attendance.PutFact{Content: attendance.Duty{UserID: world.TeacherID, Post: post, Dates: today}})
 	}
-	m.checkIn(deviceID, key1, `{"type":"in","card":"7"}`) // The front desk lists an unknown card.
-	m.world = m.outside(forMembers)
-	table := newRouteTable(m.api.Routes())
+	m.CheckIn(world.DeviceID, world.Key1, `{"type":"in","card":"7"}`) // The front desk lists an unknown card.
+	m.World = m.Outside(world.ForMembers)
+	table := world.NewRouteTable(m.API.Routes())
 
-	for _, route := range m.routes() {
+	for _, route := range m.Routes() {
 		if route.Outside == auth.Closed || !route.Page || route.Method != http.MethodGet {
 			continue
 		}
-		for _, who := range []int{0, aniID, teacherID, guardianID} {
-			for _, target := range targetPattern.FindAllStringSubmatch(string(m.probeOutside(route, who).body), -1) {
+		for _, who := range []int{0, world.AniID, world.TeacherID, guardianID} {
+			for _, target := range targetPattern.FindAllStringSubmatch(string(m.probeOutside(route, who).Bytes), -1) {
 				method := http.MethodGet
 				if strings.HasPrefix(target[1], "method") || target[1] == "formaction" {
 					method = http.MethodPost
 				}
 				to, err := url.Parse(html.UnescapeString(target[2]))
-				if err != nil || !table.isOpenOutside(&http.Request{Method: method, URL: to}) {
+				if err != nil || !table.IsOpenOutside(&http.Request{Method: method, URL: to}) {
 					t.Errorf("%s offers %s %s to user %d", route.Path, method, target[2], who)
 				}
 			}
@@ -214,12 +192,12 @@ func TestPagesOutsideOfferNothingThatIsClosed(t *testing.T) {
 
 func TestClosedPageNamesTheSchoolsWiFi(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t).outside(forGuardians)
+	w := world.New(t).Outside(world.ForGuardians)
 	for _, path := range []string{"/", "/admin"} {
-		_, english := getPage(w, w.browser(), path+"?lang=en")
-		wantParts(t, english, "This page works only on the school&#39;s Wi-Fi.", `href="/family"`)
-		wantNone(t, english, texttest.English(t, "errorpage.back"), `href="/guide`)
-		_, indonesian := getPage(w, w.browser(), path+"?lang=id")
-		wantParts(t, indonesian, "hanya bisa dibuka lewat Wi-Fi sekolah")
+		_, english := world.GetPage(w, w.Browser(), path+"?lang=en")
+		world.WantParts(t, english, "This page works only on the school&#39;s Wi-Fi.", `href="/family"`)
+		world.WantNone(t, english, texttest.English(t, "errorpage.back"), `href="/guide`)
+		_, indonesian := world.GetPage(w, w.Browser(), path+"?lang=id")
+		world.WantParts(t, indonesian, "hanya bisa dibuka lewat Wi-Fi sekolah")
 	}
 }

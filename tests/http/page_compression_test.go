@@ -9,23 +9,24 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/http/world"
 	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // fetchPage returns a page as the administrator's browser receives it, and whether it was compressed.
-func (w *world) fetchPage(method, path, form string) (page string, isCompressed bool) {
-	w.t.Helper()
-	r := w.do(adminID, method, path, form, "Accept-Encoding", "gzip", "Content-Type", formMedia)
+func fetchPage(w *world.World, method, path, form string) (page string, isCompressed bool) {
+	w.T.Helper()
+	r := w.Do(world.AdminID, method, path, form, "Accept-Encoding", "gzip", "Content-Type", world.FormMedia)
 	if r.Header.Get("Content-Encoding") == "" {
-		return string(r.body), false
+		return string(r.Bytes), false
 	}
-	unpacked, err := gzip.NewReader(strings.NewReader(string(r.body)))
+	unpacked, err := gzip.NewReader(strings.NewReader(string(r.Bytes)))
 	if err != nil {
-		w.t.Fatal(err)
+		w.T.Fatal(err)
 	}
 	text, err := io.ReadAll(unpacked)
 	if err != nil {
-		w.t.Fatal(err)
+		w.T.Fatal(err)
 	}
 	return string(text), true
 }
@@ -35,11 +36,11 @@ const closedParams = "all area date did division duty expand from group_id lang 
 	"revision session show sort start to view"
 
 // newCompressionSchool returns a school with a large class and a department.
-func newCompressionSchool(t *testing.T) school {
+func newCompressionSchool(t *testing.T) world.School {
 	t.Helper()
-	s := newNovember(t)
-	s.node.setUp(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department})
-	s.node.setUp(t, attendance.Join{GroupID: 4, Users: []uint64{teacherID}, DayRange: firstOfNovember.Onwards()})
+	s := world.NewNovember(t)
+	s.Node.SetUp(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department})
+	s.Node.SetUp(t, attendance.Join{GroupID: 4, Users: []uint64{world.TeacherID}, DayRange: world.FirstOfNovember.Onwards()})
 	return s
 }
 
@@ -54,7 +55,7 @@ func TestPagesAreCompressedUnlessTheyShowASecret(t *testing.T) {
 		"/admin/cards/print": false, "/admin/links": false, "/groups/3/links": false, "/admin/tokens": false,
 		"/people/3/card": false, "/admin/backups/sheet": false,
 	} {
-		page, isCompressed := s.fetchPage(http.MethodGet, path, "")
+		page, isCompressed := fetchPage(s.World, http.MethodGet, path, "")
 		if isCompressed != want || len(page) < 4<<10 {
 			t.Errorf("%s has %d bytes, and compressed is %t, want %t", path, len(page), isCompressed, want)
 		}
@@ -67,12 +68,12 @@ func TestNoCompressedPageEchoesAGuess(t *testing.T) {
 	t.Parallel()
 	s := newCompressionSchool(t)
 	echoes := func(target, guess string) bool {
-		page, isCompressed := s.fetchPage(http.MethodGet, target, "")
+		page, isCompressed := fetchPage(s.World, http.MethodGet, target, "")
 		return isCompressed && strings.Contains(page, guess)
 	}
 	samples := strings.NewReplacer("{date}", "2026-11-30", "{month}", "2026-11")
 
-	for _, route := range s.api.Routes() {
+	for _, route := range s.API.Routes() {
 		if !route.Page || route.Method != http.MethodGet {
 			continue
 		}
@@ -92,11 +93,11 @@ func TestNoCompressedPageEchoesAGuess(t *testing.T) {
 			for name := range strings.FieldsSeq(closedParams) {
 				all.Set(name, guess)
 			}
-			page, isCompressed := s.fetchPage(http.MethodGet, path+"?"+all.Encode(), "")
+			page, isCompressed := fetchPage(s.World, http.MethodGet, path+"?"+all.Encode(), "")
 			if isCompressed && !strings.Contains(page, guess) {
 				continue
 			}
-			if _, isCompressed := s.fetchPage(http.MethodGet, path, ""); !isCompressed {
+			if _, isCompressed := fetchPage(s.World, http.MethodGet, path, ""); !isCompressed {
 				continue
 			}
 			for name := range all {
@@ -115,12 +116,12 @@ func TestPageThatEchoesItsRequestIsSentPlain(t *testing.T) {
 	for _, tc := range []struct{ method, path, form, echo string }{
 		{http.MethodGet, "/recap?group_id=3&from=" + guess, "", guess},
 		{http.MethodGet, "/timesheets?to=" + guess, "", guess},
-		{http.MethodGet, "/recap?" + november + "&return=/" + guess, "", "Siswa 36"},
+		{http.MethodGet, "/recap?" + world.November + "&return=/" + guess, "", "Siswa 36"},
 		{http.MethodGet, "/groups/3/board?q=Siswa", "", "Siswa"},
-		{http.MethodPost, "/recap?" + november, "reason=" + strings.Repeat(guess, 100), "Siswa 36"},
+		{http.MethodPost, "/recap?" + world.November, "reason=" + strings.Repeat(guess, 100), "Siswa 36"},
 		{http.MethodGet, "/admin/people?q=Siswa", "", "Siswa"},
 	} {
-		page, isCompressed := s.fetchPage(tc.method, tc.path, tc.form)
+		page, isCompressed := fetchPage(s.World, tc.method, tc.path, tc.form)
 		if isCompressed || !strings.Contains(page, tc.echo) {
 			t.Errorf("%s %s: compressed is %t, want a plain page with %q:\n%s",
 				tc.method, tc.path, isCompressed, tc.echo, page)

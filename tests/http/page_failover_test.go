@@ -14,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 const (
@@ -38,16 +39,16 @@ func (d serverDirectory) urls() (all []string) {
 }
 
 // newThreeServers returns a school whose other servers advertise secondOrigin and thirdOrigin.
-func newThreeServers(t *testing.T) *world {
+func newThreeServers(t *testing.T) *world.World {
 	t.Helper()
-	w := newWorld(t)
-	w.advertise("http://10.0.0.1:8080", secondOrigin, thirdOrigin+":443")
+	w := world.New(t)
+	advertise(w, "http://10.0.0.1:8080", secondOrigin, thirdOrigin+":443")
 	return w
 }
 
-func (w *world) advertise(urls ...string) {
-	w.node.set(func(n *fakeNode) {
-		n.status = func(s *cluster.Status) {
+func advertise(w *world.World, urls ...string) {
+	w.Node.Set(func(n *world.FakeNode) {
+		n.EditStatus = func(s *cluster.Status) {
 			s.Nodes = s.Nodes[:len(urls)]
 			for i, url := range urls {
 				s.Nodes[i].HTTP = url
@@ -59,64 +60,64 @@ func (w *world) advertise(urls ...string) {
 var directoryMeta = regexp.MustCompile(`<meta name="servers" content="([^"]*)">`)
 
 // directoryIn returns the directory in a page, or in the header of a part.
-func (w *world) directoryIn(r reply) (d serverDirectory) {
-	w.t.Helper()
+func directoryIn(w *world.World, r world.Reply) (d serverDirectory) {
+	w.T.Helper()
 	text := r.Header.Get("X-Hadir-Servers")
-	if meta := directoryMeta.FindSubmatch(r.body); meta != nil {
+	if meta := directoryMeta.FindSubmatch(r.Bytes); meta != nil {
 		text = html.UnescapeString(string(meta[1]))
 	}
 	if err := json.Unmarshal([]byte(text), &d); err != nil {
-		w.t.Fatalf("%s has no directory: %v", r.Request.URL, err)
+		w.T.Fatalf("%s has no directory: %v", r.Request.URL, err)
 	}
 	return d
 }
 
-func (w *world) withCookie(user int, path string, header ...string) reply {
-	w.t.Helper()
-	return w.do(0, "GET", path, "", append(header, "Cookie", "hadir_session="+w.tokenOf(user))...)
+func withCookie(w *world.World, user int, path string, header ...string) world.Reply {
+	w.T.Helper()
+	return w.Do(0, "GET", path, "", append(header, "Cookie", "hadir_session="+w.TokenOf(user))...)
 }
 
 // failOver sends a request as a page with a directory does to another server. Further headers replace its own.
-func (w *world) failOver(d serverDirectory, method, path, body string, header ...string) reply {
-	w.t.Helper()
+func failOver(w *world.World, d serverDirectory, method, path, body string, header ...string) world.Reply {
+	w.T.Helper()
 	separator := "?"
 	if strings.Contains(path, "?") {
 		separator = "&"
 	}
-	own := []string{"Origin", w.url, "Sec-Fetch-Site", "cross-site", "Authorization", "Bearer " + d.Token}
-	return w.do(0, method, path+separator+"failover="+d.Tag, body, append(own, header...)...)
+	own := []string{"Origin", w.URL, "Sec-Fetch-Site", "cross-site", "Authorization", "Bearer " + d.Token}
+	return w.Do(0, method, path+separator+"failover="+d.Tag, body, append(own, header...)...)
 }
 
 func TestPageLearnsTheServersAndMayConnectOnlyToThem(t *testing.T) {
 	t.Parallel()
 	w := newThreeServers(t)
 	for _, path := range []string{"/check-in", "/offline", "/sw.js"} {
-		r := w.withCookie(aniID, path)
+		r := withCookie(w, world.AniID, path)
 		if path == "/sw.js" && r.StatusCode == http.StatusNotFound {
 			continue // The JavaScript was not built.
 		}
 		_, sources, _ := strings.Cut(r.Header.Get("Content-Security-Policy"), "connect-src ")
-		own := strings.TrimPrefix(w.url, "http")
+		own := strings.TrimPrefix(w.URL, "http")
 		want := fmt.Sprintf("'self' wss%s ws%[1]s %s ws://10.0.0.2:8080 %s wss://10.0.0.3",
 			own, secondOrigin, thirdOrigin)
 		if sources != want {
 			t.Errorf("%s may connect to %q, want %q", path, sources, want)
 		}
-		if isCached := path != "/check-in"; isCached && directoryMeta.Match(r.body) {
+		if isCached := path != "/check-in"; isCached && directoryMeta.Match(r.Bytes) {
 			t.Errorf("the browser caches a token with %s", path)
 		}
 	}
 
 	all := []string{"n1=", "n2=" + secondOrigin, "n3=" + thirdOrigin}
-	d := w.directoryIn(w.withCookie(aniID, "/check-in"))
+	d := directoryIn(w, withCookie(w, world.AniID, "/check-in"))
 	if !slices.Equal(d.urls(), all) || d.Token == "" || d.IsStale {
 		t.Errorf("got %+v, want %v with a token", d, all)
 	}
-	if d := w.directoryIn(w.get(0, "/")); d.Token != "" || d.Tag != "" {
+	if d := directoryIn(w, w.Get(0, "/")); d.Token != "" || d.Tag != "" {
 		t.Errorf("a guest has credentials: %+v", d)
 	}
-	w.advertise("http://10.0.0.1:8080", "http://10.0.0.9")
-	d = w.directoryIn(w.withCookie(aniID, "/pulse"))
+	advertise(w, "http://10.0.0.1:8080", "http://10.0.0.9")
+	d = directoryIn(w, withCookie(w, world.AniID, "/pulse"))
 	if !slices.Equal(d.urls(), []string{"n1=", "n2=http://10.0.0.9"}) {
 		t.Errorf("after a move and a removal, an open page learns %v", d.urls())
 	}
@@ -124,9 +125,9 @@ func TestPageLearnsTheServersAndMayConnectOnlyToThem(t *testing.T) {
 
 func TestAdvertisedURLCannotWidenThePolicy(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.advertise("", "http://*", "http://a;script-src")
-	if d := w.directoryIn(w.withCookie(aniID, "/check-in")); !slices.Equal(d.urls(), []string{"n1="}) {
+	w := world.New(t)
+	advertise(w, "", "http://*", "http://a;script-src")
+	if d := directoryIn(w, withCookie(w, world.AniID, "/check-in")); !slices.Equal(d.urls(), []string{"n1="}) {
 		t.Errorf("the page learns %v", d.urls())
 	}
 }
@@ -134,51 +135,51 @@ func TestAdvertisedURLCannotWidenThePolicy(t *testing.T) {
 func TestPageBehindAProxyOrATunnelLearnsNoAddress(t *testing.T) {
 	t.Parallel()
 	w := newThreeServers(t)
-	cookie := "hadir_session=" + w.tokenOf(aniID)
-	outside := w.outside(forMembers)
+	cookie := "hadir_session=" + w.TokenOf(world.AniID)
+	outside := w.Outside(world.ForMembers)
 	for _, path := range []string{"/check-in", "/pulse", "/offline", "/sw.js"} {
-		for _, r := range []reply{
-			w.withCookie(aniID, path, "X-Forwarded-For", "10.0.0.50"),
-			outside.do(0, "GET", path, "", "Cookie", cookie), outside.get(aniID, path),
+		for _, r := range []world.Reply{
+			withCookie(w, world.AniID, path, "X-Forwarded-For", "10.0.0.50"),
+			outside.Do(0, "GET", path, "", "Cookie", cookie), outside.Get(world.AniID, path),
 		} {
-			told := string(r.body) + r.Header.Get("Content-Security-Policy") + r.Header.Get("X-Hadir-Servers")
-			wantNone(t, told, "10.0.0.2", "10.0.0.3", "&#34;token&#34;", `"token":`)
+			told := string(r.Bytes) + r.Header.Get("Content-Security-Policy") + r.Header.Get("X-Hadir-Servers")
+			world.WantNone(t, told, "10.0.0.2", "10.0.0.3", "&#34;token&#34;", `"token":`)
 		}
 	}
 
-	d := w.directoryIn(w.withCookie(aniID, "/check-in"))
-	w.want(outside.failOver(d, "GET", "/api/v1/checkins/"+api.NewKey(), ""), http.StatusForbidden, "cross_origin")
+	d := directoryIn(w, withCookie(w, world.AniID, "/check-in"))
+	w.Want(failOver(outside, d, "GET", "/api/v1/checkins/"+api.NewKey(), ""), http.StatusForbidden, "cross_origin")
 }
 
 func TestAnotherServerTakesACheckInWithTheFailoverToken(t *testing.T) {
 	t.Parallel()
 	w := newThreeServers(t)
-	d := w.directoryIn(w.withCookie(aniID, "/check-in"))
+	d := directoryIn(w, withCookie(w, world.AniID, "/check-in"))
 
-	preflight := w.failOver(d, "OPTIONS", "/api/v1/checkins", "", "Authorization", "")
-	w.want(preflight, http.StatusNoContent, "")
-	r := w.failOver(d, "POST", "/api/v1/checkins", `{"type":"in"}`, "Idempotency-Key", api.NewKey())
-	w.want(r, http.StatusCreated, "")
-	if user := r.at("attendance.user_id"); fmt.Sprint(user) != fmt.Sprint(aniID) {
+	preflight := failOver(w, d, "OPTIONS", "/api/v1/checkins", "", "Authorization", "")
+	w.Want(preflight, http.StatusNoContent, "")
+	r := failOver(w, d, "POST", "/api/v1/checkins", `{"type":"in"}`, "Idempotency-Key", api.NewKey())
+	w.Want(r, http.StatusCreated, "")
+	if user := r.At("attendance.user_id"); fmt.Sprint(user) != fmt.Sprint(world.AniID) {
 		t.Errorf("user %v has checked in, want Ani", user)
 	}
-	page := w.failOver(d, "GET", "/check-in?lang=en", "")
-	w.wantPage(page, http.StatusOK, "Ani")
-	for _, r := range []reply{preflight, r, page} {
+	page := failOver(w, d, "GET", "/check-in?lang=en", "")
+	w.WantPage(page, http.StatusOK, "Ani")
+	for _, r := range []world.Reply{preflight, r, page} {
 		hasCookies := r.Header.Get("Access-Control-Allow-Credentials") != "" || len(r.Cookies()) > 0
-		if r.Header.Get("Access-Control-Allow-Origin") != w.url || hasCookies {
+		if r.Header.Get("Access-Control-Allow-Origin") != w.URL || hasCookies {
 			t.Errorf("%s: got %v, want only the page's origin, and no cookie", r.Request.URL, r.Header)
 		}
 	}
 
-	admin := w.directoryIn(w.withCookie(adminID, "/dashboard"))
-	to := w.failOver(admin, "GET", "/dashboard/", "").Header.Get("Location")
+	admin := directoryIn(w, withCookie(w, world.AdminID, "/dashboard"))
+	to := failOver(w, admin, "GET", "/dashboard/", "").Header.Get("Location")
 	if to != "/dashboard?failover="+d.Tag {
 		t.Errorf("the redirect to %q has lost the tag", to)
 	}
-	conn, hello := w.dial(0, "topics=attendance&failover="+d.Tag,
-		"Origin", w.url, "Sec-WebSocket-Protocol", "hadir-failover, "+d.Token)
-	w.want(hello, http.StatusSwitchingProtocols, "")
+	conn, hello := w.Dial(0, "topics=attendance&failover="+d.Tag,
+		"Origin", w.URL, "Sec-WebSocket-Protocol", "hadir-failover, "+d.Token)
+	w.Want(hello, http.StatusSwitchingProtocols, "")
 	defer conn.Close()
 	if conn.Subprotocol() != "hadir-failover" {
 		t.Errorf("the stream has the subprotocol %q", conn.Subprotocol())
@@ -188,10 +189,10 @@ func TestAnotherServerTakesACheckInWithTheFailoverToken(t *testing.T) {
 func TestServersAcceptOnlyEachOthersOrigins(t *testing.T) {
 	t.Parallel()
 	w := newThreeServers(t)
-	d := w.directoryIn(w.withCookie(aniID, "/check-in"))
+	d := directoryIn(w, withCookie(w, world.AniID, "/check-in"))
 	for _, origin := range []string{"https://other.example", secondOrigin, "null", ""} {
 		for _, method := range []string{"OPTIONS", "GET"} {
-			r := w.failOver(d, method, "/check-in", "", "Origin", origin)
+			r := failOver(w, d, method, "/check-in", "", "Origin", origin)
 			allowed := r.Header.Get("Access-Control-Allow-Origin")
 			if r.StatusCode != http.StatusForbidden || allowed != "" {
 				t.Errorf("%s from %q: status %d, and %q may read it", method, origin, r.StatusCode, allowed)
@@ -203,21 +204,21 @@ func TestServersAcceptOnlyEachOthersOrigins(t *testing.T) {
 func TestFailoverTokenIsNarrow(t *testing.T) {
 	t.Parallel()
 	w := newThreeServers(t)
-	page := w.withCookie(adminID, "/dashboard")
-	d := w.directoryIn(page)
-	wantNone(t, string(page.body), w.tokenOf(adminID))
+	page := withCookie(w, world.AdminID, "/dashboard")
+	d := directoryIn(w, page)
+	world.WantNone(t, string(page.Bytes), w.TokenOf(world.AdminID))
 
 	const path = "/api/v1/cluster"
-	w.want(w.failOver(d, "GET", path, ""), http.StatusOK, "")
-	w.want(w.do(0, "GET", path, "", "Authorization", "Bearer "+d.Token), http.StatusUnauthorized, "")
-	w.want(w.do(0, "GET", path, "", "Cookie", "hadir_session="+d.Token), http.StatusUnauthorized, "")
-	cookie := "hadir_session=" + w.tokenOf(adminID)
-	w.want(w.failOver(d, "GET", path, "", "Authorization", "", "Cookie", cookie), http.StatusUnauthorized, "")
+	w.Want(failOver(w, d, "GET", path, ""), http.StatusOK, "")
+	w.Want(w.Do(0, "GET", path, "", "Authorization", "Bearer "+d.Token), http.StatusUnauthorized, "")
+	w.Want(w.Do(0, "GET", path, "", "Cookie", "hadir_session="+d.Token), http.StatusUnauthorized, "")
+	cookie := "hadir_session=" + w.TokenOf(world.AdminID)
+	w.Want(failOver(w, d, "GET", path, "", "Authorization", "", "Cookie", cookie), http.StatusUnauthorized, "")
 
 	for _, route := range routeList(`GET /api/v1/users, POST /api/v1/tokens, GET /api/v1/backup, GET /account,
 		POST /account/password, GET /admin/tokens, POST /admin/servers/add, POST /sign-in`) {
 		method, path, _ := strings.Cut(route, " ")
-		if r := w.failOver(d, method, path, ""); r.StatusCode != http.StatusForbidden {
+		if r := failOver(w, d, method, path, ""); r.StatusCode != http.StatusForbidden {
 			t.Errorf("%s: status %d, want 403", route, r.StatusCode)
 		}
 	}
@@ -232,9 +233,9 @@ func TestFailoverTokenChangesOnlyTheSchoolDay(t *testing.T) {
 		POST /meetings/new, POST /meetings/{id}, POST /meetings/{id}/delete,
 		POST /people/{id}/check-in, POST /people/{id}/notes, POST /people/{id}/sent-home, POST /people/{id}/messages`)
 	var got []string
-	for _, route := range newWorld(t).api.Routes() {
+	for _, route := range world.New(t).API.Routes() {
 		if route.Failover && route.Method != http.MethodGet {
-			got = append(got, route.Method+" "+plainPath(route.Path))
+			got = append(got, route.Method+" "+world.PlainPath(route.Path))
 		}
 	}
 	slices.Sort(got)
@@ -247,17 +248,17 @@ func TestFailoverTokenChangesOnlyTheSchoolDay(t *testing.T) {
 func TestFailoverTokenEndsWithTheSignIn(t *testing.T) {
 	t.Parallel()
 	w := newThreeServers(t)
-	ani := w.directoryIn(w.withCookie(aniID, "/check-in"))
-	budi := w.directoryIn(w.withCookie(budiID, "/check-in"))
-	citra := w.directoryIn(w.withCookie(citraID, "/check-in"))
+	ani := directoryIn(w, withCookie(w, world.AniID, "/check-in"))
+	budi := directoryIn(w, withCookie(w, world.BudiID, "/check-in"))
+	citra := directoryIn(w, withCookie(w, world.CitraID, "/check-in"))
 
-	w.want(w.do(aniID, "DELETE", "/api/v1/session", ""), http.StatusNoContent, "")
-	w.want(w.failOver(budi, "POST", "/sign-out", ""), http.StatusNoContent, "")
-	w.want(w.get(budiID, "/api/v1/session"), http.StatusUnauthorized, "")
-	w.node.setUp(t, attendance.DeactivateUser{UserID: citraID})
+	w.Want(w.Do(world.AniID, "DELETE", "/api/v1/session", ""), http.StatusNoContent, "")
+	w.Want(failOver(w, budi, "POST", "/sign-out", ""), http.StatusNoContent, "")
+	w.Want(w.Get(world.BudiID, "/api/v1/session"), http.StatusUnauthorized, "")
+	w.Node.SetUp(t, attendance.DeactivateUser{UserID: world.CitraID})
 	for _, d := range []serverDirectory{ani, budi, citra} {
 		for _, path := range []string{"/", "/check-in", "/today"} {
-			w.want(w.failOver(d, "GET", path, ""), http.StatusUnauthorized, "")
+			w.Want(failOver(w, d, "GET", path, ""), http.StatusUnauthorized, "")
 		}
 	}
 }
@@ -265,11 +266,11 @@ func TestFailoverTokenEndsWithTheSignIn(t *testing.T) {
 func TestFailoverTokenEndsWithTheLastDay(t *testing.T) {
 	t.Parallel()
 	w := newThreeServers(t)
-	w.node.setUp(t, attendance.PutUser{UserID: aniID, LastDay: new(mustDay(t, monday))})
-	leaver := w.directoryIn(w.withCookie(aniID, "/check-in"))
-	other := w.directoryIn(w.withCookie(budiID, "/check-in"))
+	w.Node.SetUp(t, attendance.PutUser{UserID: world.AniID, LastDay: new(world.MustDay(t, world.Monday))})
+	leaver := directoryIn(w, withCookie(w, world.AniID, "/check-in"))
+	other := directoryIn(w, withCookie(w, world.BudiID, "/check-in"))
 
-	w.clock.Advance(20 * time.Hour)
-	w.want(w.failOver(leaver, "GET", "/check-in", ""), http.StatusUnauthorized, "")
-	w.want(w.failOver(other, "GET", "/check-in", ""), http.StatusOK, "")
+	w.Clock.Advance(20 * time.Hour)
+	w.Want(failOver(w, leaver, "GET", "/check-in", ""), http.StatusUnauthorized, "")
+	w.Want(failOver(w, other, "GET", "/check-in", ""), http.StatusOK, "")
 }

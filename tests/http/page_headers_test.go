@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 var (
@@ -20,18 +21,18 @@ var (
 // ui/build/browsers.test.mjs checks the lines of the file against the oldest supported browsers.
 func TestEveryHeaderIsOnTheListForOldBrowsers(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	page := w.get(0, "/?lang=en")
-	icon := regexp.MustCompile(`/assets/icon[^"]+`).Find(page.body)
-	outside := w.outside(home.Settings{Address: "https://smp.example"})
+	w := world.New(t)
+	page := w.Get(0, "/?lang=en")
+	icon := regexp.MustCompile(`/assets/icon[^"]+`).Find(page.Bytes)
+	outside := w.Outside(home.Settings{Address: "https://smp.example"})
 	listed, err := os.ReadFile("testdata/headers.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	for _, r := range []reply{
-		page, w.get(0, string(icon)), w.get(0, "/kiosk/assets/decoder.js"), w.get(adminID, "/recap"),
-		w.signIn(emails[adminID], testPassword), outside.get(0, "/"),
+	for _, r := range []world.Reply{
+		page, w.Get(0, string(icon)), w.Get(0, "/kiosk/assets/decoder.js"), w.Get(world.AdminID, "/recap"),
+		w.SignIn(world.Emails[world.AdminID], world.TestPassword), outside.Get(0, "/"),
 	} {
 		for name, values := range r.Header {
 			for _, value := range values {

@@ -3,14 +3,16 @@ package http_test
 import (
 	"net/http"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 // A page may stay open across an upgrade. Its form then lacks a field that today's form sends, and the server must not
 // guess that field.
 func TestFormsOfOutdatedPagesStoreNothing(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	s.setClock("2026-12-01", "07:20")
+	s := world.NewSchool(t)
+	s.SetClock("2026-12-01", "07:20")
 	const today = "2026-12-01"
 
 	for name, form := range map[string]struct {
@@ -18,20 +20,20 @@ func TestFormsOfOutdatedPagesStoreNothing(t *testing.T) {
 		path, body string
 	}{
 		"a note without its kind of dates": {
-			teacherID, "/people/3/days/" + today + "/notes", "form=sick&code=sick&last=2026-12-02&first=" + today,
+			world.TeacherID, "/people/3/days/" + today + "/notes", "form=sick&code=sick&last=2026-12-02&first=" + today,
 		},
-		"a request without its kind of dates": {aniID, "/history", "code=sick&first=" + today},
-		"a request with its day in when":      {aniID, "/history", "code=sick&when=2026-12-02&first=" + today},
-		"a check-in without its date":         {teacherID, "/people/3/check-in", "type=in"},
-		"a roll call without its rows":        {teacherID, "/groups/1/roll-call", "pick.4=on&session=1&date=" + today},
-		"a closing without its group":         {adminID, "/recap?month=2026-11", "anyway=on"},
+		"a request without its kind of dates": {world.AniID, "/history", "code=sick&first=" + today},
+		"a request with its day in when":      {world.AniID, "/history", "code=sick&when=2026-12-02&first=" + today},
+		"a check-in without its date":         {world.TeacherID, "/people/3/check-in", "type=in"},
+		"a roll call without its rows":        {world.TeacherID, "/groups/1/roll-call", "pick.4=on&session=1&date=" + today},
+		"a closing without its group":         {world.AdminID, "/recap?month=2026-11", "anyway=on"},
 		"settings with the first counted day": {
-			adminID, "/admin/params", s.settingsForm() + "&school_name=SMA&step=apply&counts_from=2026-12-02",
+			world.AdminID, "/admin/params", s.SettingsForm() + "&school_name=SMA&step=apply&counts_from=2026-12-02",
 		},
 	} {
-		before := s.node.proposals()
-		r := s.postForm(form.who, form.path, form.body)
-		if stored := s.node.proposals() - before; r.StatusCode != http.StatusBadRequest || stored != 0 {
+		before := s.Node.Proposals()
+		r := s.PostForm(form.who, form.path, form.body)
+		if stored := s.Node.Proposals() - before; r.StatusCode != http.StatusBadRequest || stored != 0 {
 			t.Errorf("%s: status %d and %d commands, want 400 and none", name, r.StatusCode, stored)
 		}
 	}

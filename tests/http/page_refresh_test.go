@@ -17,26 +17,27 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 // rush is a school in the middle of its morning.
 type rush struct {
-	*world
+	*world.World
 	api     *httpapi.API
 	today   attendance.Day
 	waiting []uint64 // pupils who have yet to come
 }
 
 const (
-	firstOfRush = goneID + 1
+	firstOfRush = world.GoneID + 1
 	rushClasses = 12
 	rushDays    = 28 // since the classes were made
 )
 
 // newRush returns a school with more classes of 36. Two of three pupils have come, and one of 30 is sick.
 func newRush(t *testing.T) *rush {
-	s := &rush{world: newSchool(t).world}
-	today, _ := attendance.DefaultParams().Zone.Day(attendance.MillisOf(s.clock.Now()))
+	s := &rush{World: world.NewSchool(t).World}
+	today, _ := attendance.DefaultParams().Zone.Day(attendance.MillisOf(s.Clock.Now()))
 	today += rushDays
 	var bodies, morning []attendance.Body
 	var members []uint64
@@ -64,12 +65,12 @@ func newRush(t *testing.T) *rush {
 			morning = append(morning, attendance.CheckIn{UserID: id, Kind: attendance.In})
 		}
 	}
-	s.do(append(bodies, attendance.PutGroup{GroupID: 3, AddTeachers: []uint64{teacherID}})...)
-	s.clock.Advance(rushDays * 24 * time.Hour)
+	s.do(append(bodies, attendance.PutGroup{GroupID: 3, AddTeachers: []uint64{world.TeacherID}})...)
+	s.Clock.Advance(rushDays * 24 * time.Hour)
 	s.today = today
 	s.do(morning...)
 	var err error
-	if s.api, err = httpapi.New(s.config); err != nil { // without the checks of the contract
+	if s.api, err = httpapi.New(s.Config); err != nil { // without the checks of the contract
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { s.api.Close(context.Background()) })
@@ -78,7 +79,7 @@ func newRush(t *testing.T) *rush {
 
 func (s *rush) do(bodies ...attendance.Body) {
 	for entry := range slices.Chunk(bodies, attendance.MaxCommands) {
-		s.node.setUpAll(s.t, entry...)
+		s.Node.SetUpAll(s.T, entry...)
 	}
 }
 
@@ -92,7 +93,7 @@ type view struct {
 // allocations returns those of a check-in and the request for a view after it.
 func (s *rush) allocations(v view) float64 {
 	r := httptest.NewRequest(http.MethodGet, v.path, nil)
-	r.Header.Set("Authorization", "Bearer "+s.tokenOf(v.who))
+	r.Header.Set("Authorization", "Bearer "+s.TokenOf(v.who))
 	r.Header.Set("Accept-Encoding", "gzip")
 	response := &unread{header: make(http.Header)}
 	least := math.Inf(1)
@@ -101,10 +102,10 @@ func (s *rush) allocations(v view) float64 {
 			pupil := s.waiting[len(s.waiting)-1]
 			s.waiting = s.waiting[:len(s.waiting)-1]
 			s.do(attendance.CheckIn{UserID: pupil, Kind: attendance.In})
-			s.clock.Advance(100 * time.Millisecond) // below the limit of requests
+			s.Clock.Advance(100 * time.Millisecond) // below the limit of requests
 			clear(response.header)
 			if s.api.ServeHTTP(response, r); response.status != http.StatusOK {
-				s.t.Fatalf("%v: status %d", v, response.status)
+				s.T.Fatalf("%v: status %d", v, response.status)
 			}
 		}))
 	}
@@ -116,11 +117,11 @@ func (s *rush) allocations(v view) float64 {
 func TestRefreshAfterACheckInAllocatesLittle(t *testing.T) {
 	s := newRush(t)
 	views := []view{
-		{adminID, "/groups/3/board", 4_000}, {teacherID, "/groups/3/board", 5_000},
-		{adminID, "/dashboard/board", 4_000}, {teacherID, "/dashboard/board", 5_000},
-		{adminID, "/desk/board", 5_000}, {adminID, "/desk/inside/list", 4_000}, {adminID, "/groups/list", 12_000},
-		{teacherID, "/doubts/list", 2_000}, {adminID, "/check-in", 3_000}, {teacherID, "/", 5_000},
-		{adminID, "/admin", 10_500}, // It is not refreshed, and reads each pupil to count the missing cards.
+		{world.AdminID, "/groups/3/board", 4_000}, {world.TeacherID, "/groups/3/board", 5_000},
+		{world.AdminID, "/dashboard/board", 4_000}, {world.TeacherID, "/dashboard/board", 5_000},
+		{world.AdminID, "/desk/board", 5_000}, {world.AdminID, "/desk/inside/list", 4_000}, {world.AdminID, "/groups/list", 12_000},
+		{world.TeacherID, "/doubts/list", 2_000}, {world.AdminID, "/check-in", 3_000}, {world.TeacherID, "/", 5_000},
+		{world.AdminID, "/admin", 10_500}, // It is not refreshed, and reads each pupil to count the missing cards.
 	}
 	var history []attendance.Body
 	for i := range uint64(rushClasses * 36 * 4) {

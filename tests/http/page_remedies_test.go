@@ -3,18 +3,20 @@ package http_test
 import (
 	"fmt"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 func TestAdministratorIsLedToTheSettingThatIsInTheWay(t *testing.T) {
 	t.Parallel()
-	s := newPapersSchool(t)
+	s := world.NewPapersSchool(t)
 	const remedy, sunday = `id="remedy"`, "/groups/1/roll-call?date=2026-11-29"
-	wantParts(t, s.page(adminID, sunday), remedy, `class="button" href="/admin/schedule"`)
-	wantAbsent(t, s.page(teacherID, sunday), remedy)
-	wantAbsent(t, s.page(adminID, "/groups/1/roll-call?date=2026-11-30"), remedy)
-	wantParts(t, s.page(adminID, "/groups/1/roll-call?date=2026-01-05"), remedy)
+	world.WantParts(t, s.Page(world.AdminID, sunday), remedy, `class="button" href="/admin/schedule"`)
+	world.WantAbsent(t, s.Page(world.TeacherID, sunday), remedy)
+	world.WantAbsent(t, s.Page(world.AdminID, "/groups/1/roll-call?date=2026-11-30"), remedy)
+	world.WantParts(t, s.Page(world.AdminID, "/groups/1/roll-call?date=2026-01-05"), remedy)
 
 	const ownSheet = "/timesheets?user_id=%d"
-	wantParts(t, s.page(adminID, fmt.Sprintf(ownSheet, adminID)), remedy)
-	wantAbsent(t, s.page(teacherID, fmt.Sprintf(ownSheet, teacherID)), remedy)
+	world.WantParts(t, s.Page(world.AdminID, fmt.Sprintf(ownSheet, world.AdminID)), remedy)
+	world.WantAbsent(t, s.Page(world.TeacherID, fmt.Sprintf(ownSheet, world.TeacherID)), remedy)
 }

@@ -3,30 +3,32 @@ package http_test
 import (
 	"net/http"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 func TestTimeOnTheTwelveHourClockIsRefusedAndKept(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	s.checkInAt("06:58", aniID, "in")
-	s.setClock(monday, "18:00")
-	correction := s.fixForm()
+	s := world.NewSchool(t)
+	s.CheckInAt("06:58", world.AniID, "in")
+	s.SetClock(world.Monday, "18:00")
+	correction := s.FixForm()
 	correction.Set("out", "1.30")
 	correction.Set("reason", "lupa")
 
-	before := s.node.proposals()
+	before := s.Node.Proposals()
 	for _, form := range []struct{ path, body string }{
-		{anisMonday + "/corrections", correction.Encode()},
-		{anisMonday + "/departures", "form=permit&code=excused&text=Dokter&from=1.30&until=14.00"},
-		{classHours, sessionForm(1, "1.30", "5.30") + "since=" + tuesday},
-		{classHours, sessionForm(1, "13.00", "17.30") + "1.absent_from=1.30&since=" + tuesday},
-		{"/desk/hours", "name=Rapat&session=1&start=07.00&tolerance=10&absent_from=08.00&end=1.30&date=" + monday},
+		{world.AnisMonday + "/corrections", correction.Encode()},
+		{world.AnisMonday + "/departures", "form=permit&code=excused&text=Dokter&from=1.30&until=14.00"},
+		{world.ClassHours, world.SessionForm(1, "1.30", "5.30") + "since=" + world.Tuesday},
+		{world.ClassHours, world.SessionForm(1, "13.00", "17.30") + "1.absent_from=1.30&since=" + world.Tuesday},
+		{"/desk/hours", "name=Rapat&session=1&start=07.00&tolerance=10&absent_from=08.00&end=1.30&date=" + world.Monday},
 	} {
-		page := s.posted(form.path, form.body, http.StatusBadRequest)
-		wantParts(t, page, "type 13.30, or 01.30 for the night", `value="1.30"`)
+		page := s.Posted(form.path, form.body, http.StatusBadRequest)
+		world.WantParts(t, page, "type 13.30, or 01.30 for the night", `value="1.30"`)
 	}
-	if s.node.proposals() != before {
+	if s.Node.Proposals() != before {
 		t.Error("a form was saved")
 	}
-	s.form(adminID, classHours, sessionForm(1, "01.00", "05.30")+"since="+tuesday, http.StatusSeeOther)
+	s.Form(world.AdminID, world.ClassHours, world.SessionForm(1, "01.00", "05.30")+"since="+world.Tuesday, http.StatusSeeOther)
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/tests/http/presstest"
+	"github.com/hadir-school/hadir/tests/http/world"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -23,10 +24,10 @@ func TestFailedFormsOfferOnlyExistingRoutes(t *testing.T) {
 		{propose: context.DeadlineExceeded, read: context.DeadlineExceeded},
 	}
 	users := map[string]int{
-		"guest": 0, "student": aniID, "teacher": teacherID, "admin": adminID, "guardian": guardianID, "kiosk": kioskID,
+		"guest": 0, "student": world.AniID, "teacher": world.TeacherID, "admin": world.AdminID, "guardian": guardianID, "kiosk": world.KioskID,
 	}
 
-	for _, route := range newWorld(t).routes() {
+	for _, route := range world.New(t).Routes() {
 		if !route.Page || route.Method != http.MethodPost {
 			continue
 		}
@@ -34,16 +35,16 @@ func TestFailedFormsOfferOnlyExistingRoutes(t *testing.T) {
 			t.Parallel()
 			m := newMatrix(t)
 			filled := probes["POST "+route.Path]
-			empty := probe{path: filled.path, media: formMedia}
+			empty := probe{path: filled.path, media: world.FormMedia}
 			for _, failure := range failures {
-				m.node.set(func(n *fakeNode) { n.proposeErr, n.readErr = failure.propose, failure.read })
+				m.Node.Set(func(n *world.FakeNode) { n.ProposeErr, n.ReadErr = failure.propose, failure.read })
 				for _, kind := range slices.Sorted(maps.Keys(users)) {
 					if route.Reach[kind] == "none" {
 						continue
 					}
 					what := kind + ", " + failure.propose.Error()
-					wantOffersRouted(t, what, m.request(route, filled, users[kind], aniID))
-					wantOffersRouted(t, what+", empty form", m.request(route, empty, users[kind], aniID))
+					wantOffersRouted(t, what, m.request(route, filled, users[kind], world.AniID))
+					wantOffersRouted(t, what+", empty form", m.request(route, empty, users[kind], world.AniID))
 				}
 			}
 		})
@@ -63,13 +64,13 @@ var answersOtherwise = map[string]string{
 func TestEveryRouteReportsACommandThatNeedsAnUpgrade(t *testing.T) {
 	t.Parallel()
 	m := newMatrix(t) // It stores nothing, so all routes share it.
-	m.tokenOf(adminID)
-	m.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrUpgrading })
+	m.TokenOf(world.AdminID)
+	m.Node.Set(func(n *world.FakeNode) { n.ProposeErr = cluster.ErrUpgrading })
 	const message = "Semua server harus menyala dengan versi hadir yang sama"
 
 	var forms, calls int
-	for _, route := range m.routes() {
-		name, who := route.Method+" "+route.Path, adminID
+	for _, route := range m.Routes() {
+		name, who := route.Method+" "+route.Path, world.AdminID
 		if route.Method == http.MethodGet || answersOtherwise[name] != "" {
 			continue
 		}
@@ -77,14 +78,14 @@ func TestEveryRouteReportsACommandThatNeedsAnUpgrade(t *testing.T) {
 			who = guardianID
 		}
 
-		before := m.node.proposals()
-		r := m.request(route, probes[name], who, aniID)
-		if m.node.proposals() == before {
+		before := m.Node.Proposals()
+		r := m.request(route, probes[name], who, world.AniID)
+		if m.Node.Proposals() == before {
 			continue
 		}
 
-		words := wordsOf(string(r.body))
-		isReported := r.code() == "upgrading"
+		words := world.WordsOf(string(r.Bytes))
+		isReported := r.Code() == "upgrading"
 		if route.Page {
 			isReported = isReported || strings.Contains(words, message) ||
 				strings.Contains(words, texttest.English(t, "problem.upgrading"))
@@ -102,14 +103,14 @@ func TestEveryRouteReportsACommandThatNeedsAnUpgrade(t *testing.T) {
 }
 
 // wantOffersRouted checks that the redirect of a response, or each link and form of its page, has a route.
-func wantOffersRouted(t *testing.T, what string, r reply) {
+func wantOffersRouted(t *testing.T, what string, r world.Reply) {
 	t.Helper()
 	if r.StatusCode == http.StatusSeeOther {
 		to, err := r.Location()
 		if err != nil {
 			t.Fatalf("%s: %v", what, err)
 		}
-		if !fullTable().HasRoute(http.MethodGet, to.Path) {
+		if !world.FullTable().HasRoute(http.MethodGet, to.Path) {
 			t.Errorf("%s: the redirect to %s has no route", what, to)
 		}
 		return
@@ -118,7 +119,7 @@ func wantOffersRouted(t *testing.T, what string, r reply) {
 		return
 	}
 
-	faults, err := presstest.Unrouted(fullTable(), r.Request.URL, r.body)
+	faults, err := presstest.Unrouted(world.FullTable(), r.Request.URL, r.Bytes)
 	if err != nil {
 		t.Fatalf("%s: %v", what, err)
 	}

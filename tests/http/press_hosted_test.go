@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/tests/http/presstest"
+	"github.com/hadir-school/hadir/tests/http/world"
 	"github.com/hadir-school/hadir/tests/longtest"
 )
 
@@ -51,17 +52,17 @@ func TestNoLinkLeadsAHostedSchoolToItsMachine(t *testing.T) {
 	longtest.NotInSample(t)
 	t.Parallel()
 	for s, users := range map[*livedSchool][]int{
-		newLivedSchool(t, true): {adminID, teacherID, aniID},
-		newRestoredSchool(t):    {adminID},
+		newLivedSchool(t, true): {world.AdminID, world.TeacherID, world.AniID},
+		newRestoredSchool(t):    {world.AdminID},
 	} {
 		lacked := make(map[string]bool)
-		for _, route := range s.api.Routes() {
+		for _, route := range s.API.Routes() {
 			lacked[route.Path] = route.OfMachine
 		}
-		s.world = s.hosted(smp1)
-		s.site.api, s.site.trace = s.api, func(tracedRequest) {}
+		s.World = s.Hosted(world.Smp1)
+		s.site.api, s.site.trace = s.API, func(world.TracedRequest) {}
 		for _, user := range users {
-			visitor := s.user(smp1.URL, user)
+			visitor := s.user(world.Smp1.URL, user)
 			visitor.Cookies[0].Name = hostedSignIn
 			breadth := presstest.Breadth{PerFamily: 1, OnlyLinks: true, Leaves: []string{"/guide"}}
 			report, err := presstest.Crawl(t.Context(), watchedSite{s.site, t, lacked}, visitor, breadth)

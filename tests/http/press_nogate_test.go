@@ -15,6 +15,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/tests/http/presstest"
+	"github.com/hadir-school/hadir/tests/http/world"
 	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/ui/texts"
 )
@@ -64,20 +65,20 @@ func (s reader) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func newMorningWithoutAGate(t *testing.T) *livedSchool {
 	t.Helper()
 	s := newYoungSchool(t, false)
-	s.node.setUp(s.t, settings.Gate.Put(false))
-	s.countFrom(mustDay(t, monday))
+	s.Node.SetUp(s.T, settings.Gate.Put(false))
+	s.countFrom(world.MustDay(t, world.Monday))
 	s.addStaff()
-	s.node.setUpAll(t, attendance.PutGroup{Name: "X-3", Kind: attendance.Class}, attendance.PutGroup{
-		Name: "Guru", Kind: attendance.Department, AddMembers: []uint64{teacherID, livedPrincipal, livedClerk},
+	s.Node.SetUpAll(t, attendance.PutGroup{Name: "X-3", Kind: attendance.Class}, attendance.PutGroup{
+		Name: "Guru", Kind: attendance.Department, AddMembers: []uint64{world.TeacherID, livedPrincipal, livedClerk},
 	})
-	s.addPupil("Dewi", 3, monday)
-	s.assignHours(`"group_id":3`, "13:00", "17:30")
-	s.addGuardian(aniID, anisPhone)
-	s.node.setUp(t, attendance.PutFact{Content: anisLink})
+	s.AddPupil("Dewi", 3, world.Monday)
+	s.AssignHours(`"group_id":3`, "13:00", "17:30")
+	s.AddGuardian(world.AniID, world.AnisPhone)
+	s.Node.SetUp(t, attendance.PutFact{Content: world.AnisLink})
 
-	s.setClock(monday, "07:12")
-	s.request(budiID, "code=sick&first="+monday)
-	s.takeSecondClass(adminID)
+	s.SetClock(world.Monday, "07:12")
+	s.RequestLeave(world.BudiID, "code=sick&first="+world.Monday)
+	s.TakeSecondClass(world.AdminID)
 	return s
 }
 
@@ -89,7 +90,7 @@ func TestNoPageAssumesAGateBeforeTheRollCall(t *testing.T) {
 		"administrator":    {"/admin", "/dashboard", "/groups/3", "/groups/3/members", "/recap?month=2026-11"},
 		"principal":        {"/dashboard", "/dashboard/board", "/groups", "/groups/1/members", "/timesheets"},
 		"front desk":       {"/", "/desk", "/desk/board", "/desk/inside"},
-		"homeroom teacher": {"/", "/groups/1", "/groups/1/board", "/people/3/days/" + monday, "/recap"},
+		"homeroom teacher": {"/", "/groups/1", "/groups/1/board", "/people/3/days/" + world.Monday, "/recap"},
 		"counsellor":       {"/", "/at-risk"},
 		"subject teacher":  {"/"},
 		"staff":            {"/", "/check-in"},
@@ -102,13 +103,13 @@ func TestNoPageAssumesAGateBeforeTheRollCall(t *testing.T) {
 
 	s := newMorningWithoutAGate(t)
 	for _, lang := range []string{"en", "id"} {
-		s.codes["display"] = s.newDisplay("[]")
+		s.codes["display"] = s.NewDisplay("[]")
 		visitors := s.visitors(false)
 		for role, paths := range pagesOf {
 			v, b := visitors[role], breadth
 			site := reader{s.site, lang, make(map[string]string)}
 			for _, path := range paths {
-				v.Start = append(v.Start, managedNode.URL+path)
+				v.Start = append(v.Start, world.ManagedNode.URL+path)
 			}
 			if paths != nil && !longtest.Enabled(t) {
 				b.Leaves = []string{"/"}

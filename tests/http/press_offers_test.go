@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/tests/http/presstest"
+	"github.com/hadir-school/hadir/tests/http/world"
 	"github.com/hadir-school/hadir/tests/longtest"
 )
 
@@ -49,7 +50,7 @@ func TestEveryLinkAndFormOfEveryPageWorks(t *testing.T) {
 	withoutGate := newLivedSchool(t, false)
 	restored := newRestoredSchool(t)
 	withoutGate.site.query = foreignParams // So each page also shows that it ignores them.
-	admin := map[string]presstest.Visitor{"administrator": restored.user(managedNode.URL, adminID)}
+	admin := map[string]presstest.Visitor{"administrator": restored.user(world.ManagedNode.URL, world.AdminID)}
 
 	var all sync.WaitGroup
 	all.Go(func() { seen.crawl(t, "with a gate", withGate.site, withGate.visitors(seen.isWide)) })
@@ -60,7 +61,7 @@ func TestEveryLinkAndFormOfEveryPageWorks(t *testing.T) {
 	// The schools above lack the wider permissions.
 	withoutGate.widenPermissions()
 	seen.crawl(t, "with wider rights", withoutGate.site, withoutGate.widerVisitors(seen.isWide))
-	wantAllPagesReached(t, withGate.routes(), seen.routes)
+	wantAllPagesReached(t, withGate.Routes(), seen.routes)
 	wantAllExceptionsUsed(t)
 }
 
@@ -84,7 +85,7 @@ type crawls struct {
 	routes map[string]bool // by method and path
 }
 
-func (s *crawls) trace(c tracedRequest) {
+func (s *crawls) trace(c world.TracedRequest) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.routes[c.Key] = true
@@ -112,11 +113,11 @@ func (s *crawls) crawl(t *testing.T, school string, site *pressedSite, visitors 
 }
 
 // wantAllPagesReached checks that each route of a page was either reached, or is in notOffered.
-func wantAllPagesReached(t *testing.T, routes []routeInfo, reached map[string]bool) {
+func wantAllPagesReached(t *testing.T, routes []world.RouteInfo, reached map[string]bool) {
 	t.Helper()
 	unused := maps.Clone(notOffered)
 	for _, r := range routes {
-		key := r.Method + " " + plainPath(r.Path)
+		key := r.Method + " " + world.PlainPath(r.Path)
 		if !r.Page || reached[key] {
 			continue
 		}

@@ -26,12 +26,13 @@ import (
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/http/world"
 	"github.com/hadir-school/hadir/tests/scratch"
 )
 
 // The staff of a lived school, after the people of the harness. The teacher of the harness has the class X-1.
 const (
-	livedSubjectTeacher = goneID + 1 + iota
+	livedSubjectTeacher = world.GoneID + 1 + iota
 	livedFrontDesk
 	livedPrincipal
 	livedCounsellor
@@ -50,7 +51,7 @@ const livedPupils = 84
 // livedSchool is a school in which most things have happened once, so that its pages show their conditional buttons.
 // It is 09:10 on livedToday, and the clock stands still.
 type livedSchool struct {
-	school
+	world.School
 	hasGate bool
 	site    *pressedSite
 	pupils  map[int][]uint64  // the imported ones, by class
@@ -62,8 +63,8 @@ type livedSchool struct {
 func newYoungSchool(t *testing.T, hasGate bool) *livedSchool {
 	t.Helper()
 	s := &livedSchool{hasGate: hasGate, pupils: make(map[int][]uint64), codes: make(map[string]string)}
-	s.school = newSchool(t, withOwnHTTPS, withHooks, s.withServices(t))
-	s.site = &pressedSite{api: s.api, node: s.node, dir: scratch.Dir(t), gateway: gatewaytest.New(t).Endpoint}
+	s.School = world.NewSchool(t, world.WithOwnHTTPS, world.WithHooks, s.withServices(t))
+	s.site = &pressedSite{api: s.API, node: s.Node, dir: scratch.Dir(t), gateway: gatewaytest.New(t).Endpoint}
 	return s
 }
 
@@ -73,14 +74,14 @@ func newRestoredSchool(t *testing.T) *livedSchool {
 	t.Helper()
 	s := newYoungSchool(t, false)
 	s.countFrom(attendance.Undecided)
-	s.must(adminID, "POST /groups/promote", fmt.Sprintf(`{"from":2,"graduate":true,"on":%q}`, monday))
-	s.node.setUp(t, attendance.PutUser{Name: "Sari", Role: attendance.Teacher, Active: new(true)})
-	s.assignDuty("principal")
-	s.must(adminID, "POST /duties", fmt.Sprintf(`{"user_id":%d,"kind":"principal","first":%q}`, goneID+1, monday))
-	if err := s.node.machine.State().Update(backups.MarkCopy); err != nil {
+	s.Must(world.AdminID, "POST /groups/promote", fmt.Sprintf(`{"from":2,"graduate":true,"on":%q}`, world.Monday))
+	s.Node.SetUp(t, attendance.PutUser{Name: "Sari", Role: attendance.Teacher, Active: new(true)})
+	s.AssignDuty("principal")
+	s.Must(world.AdminID, "POST /duties", fmt.Sprintf(`{"user_id":%d,"kind":"principal","first":%q}`, world.GoneID+1, world.Monday))
+	if err := s.Node.Machine.State().Update(backups.MarkCopy); err != nil {
 		t.Fatal(err)
 	}
-	s.node.set(func(n *fakeNode) { n.status = keepOneServer })
+	s.Node.Set(func(n *world.FakeNode) { n.EditStatus = world.KeepOneServer })
 	return s
 }
 
@@ -88,15 +89,15 @@ func newRestoredSchool(t *testing.T) *livedSchool {
 func newLivedSchool(t *testing.T, hasGate bool) *livedSchool {
 	t.Helper()
 	s := newYoungSchool(t, hasGate)
-	s.countFrom(mustDay(t, monday))
+	s.countFrom(world.MustDay(t, world.Monday))
 	s.addStaff()
 	s.importPupils()
 	s.setUpSite(t)
-	for _, date := range []string{friday, "2026-11-30", livedYesterday} { // The other days are not taken.
+	for _, date := range []string{world.Friday, "2026-11-30", livedYesterday} { // The other days are not taken.
 		s.liveDay(date, 1, 2, 3)
 	}
-	s.form(adminID, "/recap?month=2026-11&group_id=2", "anyway=on", http.StatusSeeOther)
-	s.must(teacherID, "POST /earlier-totals", `{"user_id":3,"last":"2026-11-22","sick":2}`)
+	s.Form(world.AdminID, "/recap?month=2026-11&group_id=2", "anyway=on", http.StatusSeeOther)
+	s.Must(world.TeacherID, "POST /earlier-totals", `{"user_id":3,"last":"2026-11-22","sick":2}`)
 	s.liveDay(livedToday, 1, 3)
 	s.addRequests()
 	s.addMessages()
@@ -106,19 +107,19 @@ func newLivedSchool(t *testing.T, hasGate bool) *livedSchool {
 		s.addClub()
 	}
 
-	s.setClock(livedToday, "09:10")
+	s.SetClock(livedToday, "09:10")
 	for _, scope := range []string{"display", "kiosk", "gate"} {
-		r := s.must(adminID, "POST /tokens", fmt.Sprintf(`{"name":"Lobi","scope":%q}`, scope))
-		s.codes[scope] = fmt.Sprint(r.at("pairing_code"))
+		r := s.Must(world.AdminID, "POST /tokens", fmt.Sprintf(`{"name":"Lobi","scope":%q}`, scope))
+		s.codes[scope] = fmt.Sprint(r.At("pairing_code"))
 	}
 	return s
 }
 
 // addClub adds the scouts, whom the teacher of X-1 leads, with a meeting on the day before.
 func (s *livedSchool) addClub() {
-	id := s.addDepartment("Pramuka", "3,4")
-	s.must(adminID, fmt.Sprintf("POST /groups/%v/join", id), `{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
-	s.must(teacherID, "POST /lessons", fmt.Sprintf(
+	id := s.AddDepartment("Pramuka", "3,4")
+	s.Must(world.AdminID, fmt.Sprintf("POST /groups/%v/join", id), `{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
+	s.Must(world.TeacherID, "POST /lessons", fmt.Sprintf(
 		`{"group_id":%v,"date":%q,"from":"15:00","until":"16:30","subject":"Pramuka","present":[3],"missing":[4]}`,
 		id, livedYesterday))
 }
@@ -129,9 +130,9 @@ func (s *livedSchool) withServices(t *testing.T) func(*httpapi.Config) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	keeper := &fakeKeeper{reports: []backup.Report{{
+	keeper := &world.FakeKeeper{NodeReports: []backup.Report{{
 		Node: "n1", Dir: "/backups", Key: store.Fingerprint{1}, Result: backup.Result{Good: clocktest.Start},
-		Files: []backup.File{{Name: backupName, At: clocktest.Start, Size: 8, Key: store.Fingerprint{1}}},
+		Files: []backup.File{{Name: world.BackupName, At: clocktest.Start, Size: 8, Key: store.Fingerprint{1}}},
 		Disks: []backup.Disk{{Dir: "/media/USB", Free: 16e9}},
 	}}}
 
@@ -140,8 +141,8 @@ func (s *livedSchool) withServices(t *testing.T) func(*httpapi.Config) {
 			c.Demo = nil
 		}
 		c.Accounts, c.Budget = nil, time.Minute
-		c.Exports, c.Backups = &fakeExports{}, newBackups(keeper)
-		c.Jobs = promptJobs{&fakeJobs{api: func() *httpapi.API { return s.api }}}
+		c.Exports, c.Backups = &world.FakeExports{}, world.NewBackups(keeper)
+		c.Jobs = promptJobs{&world.FakeJobs{API: func() *httpapi.API { return s.API }}}
 		c.Journal = journal.New(own, c.Clock, c.Log)
 		t.Cleanup(func() {
 			if err := errors.Join(c.Journal.Close(), own.Close()); err != nil {
@@ -154,25 +155,25 @@ func (s *livedSchool) withServices(t *testing.T) func(*httpapi.Config) {
 func (s *livedSchool) countFrom(day attendance.Day) {
 	params := attendance.DefaultParams()
 	params.CountsFrom = day
-	s.node.setUp(s.t, attendance.SetParams{Params: params})
+	s.Node.SetUp(s.T, attendance.SetParams{Params: params})
 }
 
 func (s *livedSchool) addStaff() {
-	hash, err := hashPassword()
+	hash, err := world.HashPassword()
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	for i, name := range []string{"Sari", "Tono", "Umi", "Wati", "Yanto"} {
-		s.node.setUp(s.t, attendance.PutUser{
+		s.Node.SetUp(s.T, attendance.PutUser{
 			Name: name, Email: strings.ToLower(name) + "@sekolah.test", Role: attendance.Teacher, Active: new(true),
 			PasswordHash: hash,
 		})
 		id := livedSubjectTeacher + i
-		s.token[id] = signToken(bytes.Repeat([]byte{7}, 32), uint64(id), 0, 0, s.clock.Now().AddDate(0, 0, 29))
+		s.Token[id] = world.SignToken(bytes.Repeat([]byte{7}, 32), uint64(id), 0, 0, s.Clock.Now().AddDate(0, 0, 29))
 	}
 	for i, kind := range []string{"front_desk", "principal", "counsellor"} {
 		const duty = `{"user_id":%d,"kind":%q,"first":"2026-11-01","last":"2026-12-31"}`
-		s.must(adminID, "POST /duties", fmt.Sprintf(duty, livedFrontDesk+i, kind))
+		s.Must(world.AdminID, "POST /duties", fmt.Sprintf(duty, livedFrontDesk+i, kind))
 	}
 }
 
@@ -182,62 +183,62 @@ func (s *livedSchool) importPupils() {
 	for i := range livedPupils {
 		const list = "nama,nis,kelas,no hp ortu\n%c%cni Contoh,%d,X-%d,08100001%04d\n"
 		class := livedClasses[i%len(livedClasses)]
-		s.api.Jobs.(promptJobs).forget()
+		s.API.Jobs.(promptJobs).forget()
 		file := fmt.Sprintf(list, 'A'+i/26, 'a'+i%26, 260000+i, class, i)
-		s.must(adminID, "POST /imports?matches="+url.QueryEscape(`{"*":"new"}`), file, "Content-Type", "text/csv")
+		s.Must(world.AdminID, "POST /imports?matches="+url.QueryEscape(`{"*":"new"}`), file, "Content-Type", "text/csv")
 		s.pupils[class] = append(s.pupils[class], uint64(livedFirstPupil+i))
 	}
-	s.wantWords(adminID, "/admin/groups", "3 classes · 87 pupils")
+	s.WantWords(world.AdminID, "/admin/groups", "3 classes · 87 pupils")
 
-	staff := []uint64{teacherID, livedSubjectTeacher, livedFrontDesk, livedPrincipal, livedClerk}
-	s.node.setUp(s.t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department, AddMembers: staff})
-	s.setNonTeaching(livedClerk, true)
+	staff := []uint64{world.TeacherID, livedSubjectTeacher, livedFrontDesk, livedPrincipal, livedClerk}
+	s.Node.SetUp(s.T, attendance.PutGroup{Name: "Guru", Kind: attendance.Department, AddMembers: staff})
+	s.SetNonTeaching(livedClerk, true)
 }
 
 func (s *livedSchool) setUpSite(t *testing.T) {
 	if s.hasGate {
-		s.giveCard(aniID, aniCard)
-		s.must(adminID, "PUT /bells", usualBells)
-		s.form(adminID, "/admin/address", "method=duckdns&domain=contoh&secret=token-of-a-test", http.StatusSeeOther)
+		s.GiveCard(world.AniID, world.AniCard)
+		s.Must(world.AdminID, "PUT /bells", world.UsualBells)
+		s.Form(world.AdminID, "/admin/address", "method=duckdns&domain=contoh&secret=token-of-a-test", http.StatusSeeOther)
 	} else {
-		s.node.setUp(s.t, settings.Gate.Put(false))
+		s.Node.SetUp(s.T, settings.Gate.Put(false))
 	}
-	s.must(adminID, "PATCH /schedules/1", `{`+weekFrom("2027-07-12", splitDay)+`}`) // So a version can be deleted.
-	s.must(adminID, "POST /places", campus)
-	s.setHome(forMembers)
-	put, err := notices.SettingsItem(itemKeys).Put(notices.Settings{
+	s.Must(world.AdminID, "PATCH /schedules/1", `{`+world.WeekFrom("2027-07-12", world.SplitDay)+`}`) // So a version can be deleted.
+	s.Must(world.AdminID, "POST /places", world.Campus)
+	s.SetHome(world.ForMembers)
+	put, err := notices.SettingsItem(world.ItemKeys).Put(notices.Settings{
 		Enabled: true, Arrivals: true, Pause: time.Second, Language: notices.Indonesian, Gateway: s.site.gateway,
 	})
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
-	s.node.setUp(s.t, put)
+	s.Node.SetUp(s.T, put)
 
-	for _, pupil := range []uint64{aniID, budiID, citraID} {
-		s.addGuardian(pupil, anisPhone)
+	for _, pupil := range []uint64{world.AniID, world.BudiID, world.CitraID} {
+		s.AddGuardian(pupil, world.AnisPhone)
 	}
-	s.node.setUp(s.t, attendance.PutFact{Content: anisLink})
-	locked := attendance.Link{UserID: budiID, Change: attendance.LinkIssued, Secret: strings.Repeat("b", 26)}
-	s.node.setUp(s.t, attendance.PutFact{Content: locked})
-	stranger := s.newParent()
+	s.Node.SetUp(s.T, attendance.PutFact{Content: world.AnisLink})
+	locked := attendance.Link{UserID: world.BudiID, Change: attendance.LinkIssued, Secret: strings.Repeat("b", 26)}
+	s.Node.SetUp(s.T, attendance.PutFact{Content: locked})
+	stranger := s.NewParent()
 	for range attendance.MaxWrongTries {
-		postPage(s.world, stranger.client, "/family", url.Values{"k": {locked.Code()}, "digits": {"0000"}})
+		world.PostPage(s.World, stranger.Client, "/family", url.Values{"k": {locked.Code()}, "digits": {"0000"}})
 	}
 
-	s.form(adminID, printPage+"?user_id=3", "", http.StatusSeeOther)
-	s.node.set(func(n *fakeNode) { n.listSignIns = true })
-	s.want(s.signIn(emails[aniID], testPassword), http.StatusOK, "")
-	s.awaitSignIns(t, 1)
-	s.node.set(func(n *fakeNode) { n.listSignIns = false })
+	s.Form(world.AdminID, world.PrintPage+"?user_id=3", "", http.StatusSeeOther)
+	s.Node.Set(func(n *world.FakeNode) { n.ListSignIns = true })
+	s.Want(s.SignIn(world.Emails[world.AniID], world.TestPassword), http.StatusOK, "")
+	s.AwaitSignIns(t, 1)
+	s.Node.Set(func(n *world.FakeNode) { n.ListSignIns = false })
 }
 
 // liveDay lets some classes and the staff come, by a roll call or through the gate. With a gate, Ani is late and X-1
 // has a lesson. Budi and the first imported pupil of each class are always missing.
 func (s *livedSchool) liveDay(date string, classes ...int) {
-	s.setClock(date, "06:50")
+	s.SetClock(date, "06:50")
 	s.arrive(livedSubjectTeacher, livedFrontDesk, livedPrincipal)
 	if !s.hasGate {
-		s.setClock(date, "07:20")
+		s.SetClock(date, "07:20")
 		for _, class := range classes {
 			s.takeRoll(class, date)
 		}
@@ -247,12 +248,12 @@ func (s *livedSchool) liveDay(date string, classes ...int) {
 	for _, class := range classes {
 		s.arrive(s.pupils[class][1:]...)
 	}
-	s.setClock(date, "07:20")
-	s.arrive(aniID)
-	s.setClock(date, "09:00")
-	present, missing := s.pupils[1][2:], append([]uint64{budiID}, s.pupils[1][:2]...)
+	s.SetClock(date, "07:20")
+	s.arrive(world.AniID)
+	s.SetClock(date, "09:00")
+	present, missing := s.pupils[1][2:], append([]uint64{world.BudiID}, s.pupils[1][:2]...)
 	lists := strings.ReplaceAll(fmt.Sprintf(`"present":%v,"missing":%v`, present, missing), " ", ",")
-	s.must(livedSubjectTeacher, "POST /lessons", lessonBody(fmt.Sprintf(`"date":%q,%s`, date, lists)))
+	s.Must(livedSubjectTeacher, "POST /lessons", world.LessonBody(fmt.Sprintf(`"date":%q,%s`, date, lists)))
 }
 
 func (s *livedSchool) arrive(users ...uint64) {
@@ -260,75 +261,75 @@ func (s *livedSchool) arrive(users ...uint64) {
 	for _, id := range users {
 		all = append(all, attendance.CheckIn{UserID: id, Kind: attendance.In})
 	}
-	s.node.setUpAll(s.t, all...)
+	s.Node.SetUpAll(s.T, all...)
 }
 
 func (s *livedSchool) takeRoll(class int, date string) {
 	path := fmt.Sprintf("/groups/%d/roll-call", class)
-	roll := s.openRoll(adminID, path+"?all=true&date="+date).set(int(s.pupils[class][0]), "absent")
+	roll := s.OpenRoll(world.AdminID, path+"?all=true&date="+date).Set(int(s.pupils[class][0]), "absent")
 	if class == 1 {
-		roll = roll.set(budiID, "absent")
+		roll = roll.Set(world.BudiID, "absent")
 	}
-	s.form(adminID, path, roll.values.Encode(), http.StatusSeeOther)
+	s.Form(world.AdminID, path, roll.Values.Encode(), http.StatusSeeOther)
 }
 
 // addRequests adds leave that is requested or approved, a trip, a correction, a holiday and a planned promotion.
 func (s *livedSchool) addRequests() {
-	s.request(aniID, "code=excused&first=2026-12-04&text=Acara")
-	s.request(livedClerk, "kind=annual_leave&first=2026-12-07&last=2026-12-08&text=Umrah")
-	today, ill := mustDay(s.t, livedToday), s.pupils[1][3]
+	s.RequestLeave(world.AniID, "code=excused&first=2026-12-04&text=Acara")
+	s.RequestLeave(livedClerk, "kind=annual_leave&first=2026-12-07&last=2026-12-08&text=Umrah")
+	today, ill := world.MustDay(s.T, livedToday), s.pupils[1][3]
 	days := attendance.Dates{First: today - 1, Last: today + 1}
 	trip := attendance.Note{Dates: days, Code: attendance.OnDuty, State: attendance.Approved, Text: "Lomba"}
-	s.node.setUpAll(s.t,
+	s.Node.SetUpAll(s.T,
 		attendance.PutFact{Content: attendance.Note{
 			UserID: ill, Dates: days, Code: attendance.Sick, State: attendance.Approved,
 		}},
 		attendance.PutBatch{Note: trip, Users: s.pupils[1][4:7]},
 		attendance.PutFact{Content: attendance.Correction{
-			UserID: aniID, Day: today - 1, Session: 1, In: attendance.Override{Set: true, At: 7 * 60}, Reason: "Lupa",
+			UserID: world.AniID, Day: today - 1, Session: 1, In: attendance.Override{Set: true, At: 7 * 60}, Reason: "Lupa",
 		}},
 		attendance.PutFact{Content: attendance.SpecialDay{
 			Name: "Natal", Dates: attendance.Dates{First: today + 23, Last: today + 23},
 		}})
-	s.must(adminID, "POST /groups/promote", `{"from":3,"graduate":true,"on":"2026-12-21"}`)
+	s.Must(world.AdminID, "POST /groups/promote", `{"from":3,"graduate":true,"on":"2026-12-21"}`)
 	joiner := s.pupils[2][len(s.pupils[2])-1] // The plan lacks her.
-	s.must(adminID, "POST /groups/3/join", fmt.Sprintf(`{"users":[%d],"since":%q}`, joiner, livedToday))
+	s.Must(world.AdminID, "POST /groups/3/join", fmt.Sprintf(`{"users":[%d],"since":%q}`, joiner, livedToday))
 }
 
 // widenPermissions switches the wider permissions on, names a stand-in for X-2, and lets the teacher of X-1 request
 // leave.
 func (s *livedSchool) widenPermissions() {
-	s.node.setUp(s.t, settings.WiderPermissions.Put(true))
+	s.Node.SetUp(s.T, settings.WiderPermissions.Put(true))
 	const duty = `{"user_id":%d,"kind":"stand_in","group_id":2,"first":%q,"last":%q}`
-	s.must(livedPrincipal, "POST /duties", fmt.Sprintf(duty, livedSubjectTeacher, livedYesterday, livedToday))
-	s.request(teacherID, "code=sick&first=2026-12-04")
+	s.Must(livedPrincipal, "POST /duties", fmt.Sprintf(duty, livedSubjectTeacher, livedYesterday, livedToday))
+	s.RequestLeave(world.TeacherID, "code=sick&first=2026-12-04")
 }
 
 // addMessages adds messages of today and yesterday: sent, failed and waiting ones.
 func (s *livedSchool) addMessages() {
-	s.node.setUp(s.t, keepsOpenItems)
-	s.addNotice(livedYesterday, budiID, attendance.NoticeSent, "")
-	s.addNotice(livedYesterday, citraID, attendance.NoticeFailed, "number")
-	s.addNotice(livedToday, budiID, attendance.NoticeFailed, "number")
-	s.addNotice(livedToday, citraID, attendance.NoticeWaiting, "")
+	s.Node.SetUp(s.T, world.KeepsOpenItems)
+	s.AddNotice(livedYesterday, world.BudiID, attendance.NoticeSent, "")
+	s.AddNotice(livedYesterday, world.CitraID, attendance.NoticeFailed, "number")
+	s.AddNotice(livedToday, world.BudiID, attendance.NoticeFailed, "number")
+	s.AddNotice(livedToday, world.CitraID, attendance.NoticeWaiting, "")
 }
 
 // addGateTrouble adds an unknown card, a check-in from bed, two that suggest an outage, and a machine with old lines.
 func (s *livedSchool) addGateTrouble() {
-	s.do(deviceID, "POST", "/api/v1/checkins", `{"type":"in","card":"0012345678"}`)
-	s.must(citraID, "POST /checkins", `{"type":"in",`+inBed+`}`)
-	claim := fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q}`, local(livedToday, "06:55"))
-	for _, id := range []int{teacherID, livedClerk} {
-		s.must(id, "POST /checkins", claim)
+	s.Do(world.DeviceID, "POST", "/api/v1/checkins", `{"type":"in","card":"0012345678"}`)
+	s.Must(world.CitraID, "POST /checkins", `{"type":"in",`+world.InBed+`}`)
+	claim := fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q}`, world.Local(livedToday, "06:55"))
+	for _, id := range []int{world.TeacherID, livedClerk} {
+		s.Must(id, "POST /checkins", claim)
 	}
 
-	server := httptest.NewServer(http.HandlerFunc(s.api.ServeMachine))
-	s.t.Cleanup(server.Close)
-	w := wall{school: s.school, Machine: &machinetest.Machine{URL: server.URL, Serial: serial}}.add()
-	w.setPIN(budiID, "14")
-	w.touch(tuesday, "06:55", "14")
-	w.touch(livedToday, "06:56", "99")
-	w.upload()
-	w.touch(livedToday, "06:57", "14")
+	server := httptest.NewServer(http.HandlerFunc(s.API.ServeMachine))
+	s.T.Cleanup(server.Close)
+	w := world.Wall{School: s.School, Machine: &machinetest.Machine{URL: server.URL, Serial: world.Serial}}.Add()
+	w.SetPIN(world.BudiID, "14")
+	w.TouchAt(world.Tuesday, "06:55", "14")
+	w.TouchAt(livedToday, "06:56", "99")
+	w.UploadLines()
+	w.TouchAt(livedToday, "06:57", "14")
 	s.usbFile = w.AGL()
 }

@@ -17,6 +17,7 @@ import (
 
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/http/presstest"
+	"github.com/hadir-school/hadir/tests/http/world"
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
@@ -168,7 +169,7 @@ func (s *pressedSite) spellID(kind, text string) ([]presstest.Value, error) {
 	}
 
 	var name string
-	err := s.node.machine.State().View(func(tx *store.ReadTx) error {
+	err := s.node.Machine.State().View(func(tx *store.ReadTx) error {
 		if kind == aClass {
 			g, err := tx.AnyGroup(id)
 			if err != nil {
@@ -287,7 +288,7 @@ func TestFormsOfATeacherShowWhatTheySave(t *testing.T) {
 	t.Parallel()
 	s := newLivedSchool(t, false)
 	seen := &crawls{routes: make(map[string]bool)}
-	teacher := map[string]presstest.Visitor{"homeroom teacher": s.user(managedNode.URL, teacherID)}
+	teacher := map[string]presstest.Visitor{"homeroom teacher": s.user(world.ManagedNode.URL, world.TeacherID)}
 	seen.crawl(t, "without a gate", s.site, teacher)
 }
 

@@ -25,6 +25,7 @@ import (
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/http/presstest"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 // pressedSite is a school as a presstest.Site.
@@ -34,12 +35,12 @@ import (
 // aims it at the stand-in, whatever a form has stored.
 type pressedSite struct {
 	api  *httpapi.API
-	node *fakeNode
+	node *world.FakeNode
 
 	dir     string // for the states of forks
 	gateway gateway.Endpoint
 	query   string // is added to each request for a page
-	trace   func(tracedRequest)
+	trace   func(world.TracedRequest)
 }
 
 // ServeHTTP implements http.Handler. The host selects the listener.
@@ -47,8 +48,8 @@ func (s *pressedSite) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if s.query != "" && !strings.HasPrefix(r.URL.Path, web.Prefix+"/") {
 		r.URL.RawQuery += "&" + s.query
 	}
-	if "https://"+r.Host == publicOrigin {
-		s.node.clock.Advance(outsidePace)
+	if "https://"+r.Host == world.PublicOrigin {
+		s.node.Clock.Advance(outsidePace)
 		s.api.ServeOutside(w, r)
 		return
 	}
@@ -56,7 +57,9 @@ func (s *pressedSite) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 // HasRoute implements presstest.Router.
-func (*pressedSite) HasRoute(method, path string) bool { return fullTable().HasRoute(method, path) }
+func (*pressedSite) HasRoute(method, path string) bool {
+	return world.FullTable().HasRoute(method, path)
+}
 
 // Refusals implements presstest.Refuser. Without a leader, a strong read already fails. During an upgrade, a form gets
 // as far as its command.
@@ -64,7 +67,7 @@ func (*pressedSite) Refusals() []error { return []error{cluster.ErrNoLeader, clu
 
 // Refuse implements presstest.Refuser.
 func (s *pressedSite) Refuse(why error) {
-	s.node.set(func(n *fakeNode) { n.proposeErr = why })
+	s.node.Set(func(n *world.FakeNode) { n.ProposeErr = why })
 }
 
 // MayReset implements presstest.Refuser.
@@ -103,7 +106,7 @@ func (s *pressedSite) RoundTrip(r *http.Request) (*http.Response, error) {
 
 // Fork implements presstest.Site. The copy has an API of its own, so it also starts with full rates and empty indexes.
 func (s *pressedSite) Fork(f func(presstest.Site) error) (err error) {
-	original := s.node.machine.State()
+	original := s.node.Machine.State()
 	content, err := os.ReadFile(original.Path())
 	if err != nil {
 		return err
@@ -124,19 +127,19 @@ func (s *pressedSite) Fork(f func(presstest.Site) error) (err error) {
 	defer func() { err = errors.Join(err, state.Close()) }()
 
 	fork := *s
-	fork.node = &fakeNode{clock: s.node.clock, level: s.node.level, applied: s.node.Applied(), status: s.node.status}
-	fork.node.machine = fsm.New(state, fsm.Options{Halt: func(reason error) { panic(reason) }})
+	fork.node = &world.FakeNode{Clock: s.node.Clock, Level: s.node.Level, Index: s.node.Applied(), EditStatus: s.node.EditStatus}
+	fork.node.Machine = fsm.New(state, fsm.Options{Halt: func(reason error) { panic(reason) }})
 	if err := fork.aimGateway(); err != nil {
 		return err
 	}
 
-	c, node := s.api.Config, &streamlessNode{fakeNode: fork.node}
-	c.Node, c.Watcher = node, streamlessWatch{newWatch(fork.node)}
+	c, node := s.api.Config, &streamlessNode{FakeNode: fork.node}
+	c.Node, c.Watcher = node, streamlessWatch{world.NewWatch(fork.node)}
 	c.Metrics = nil // Each API registers its own.
 	c.SelfCheck = &http.Client{Transport: &fork}
-	c.Queue = &fakeQueue{node: fork.node, entries: make(map[string]store.OutboxEntry)}
+	c.Queue = &world.FakeQueue{Node: fork.node, Entries: make(map[string]store.OutboxEntry)}
 	c.Jobs = s.api.Jobs.(promptJobs).copyFor(func() *httpapi.API { return fork.api })
-	c.Trace = traceTo(s.trace)
+	c.Trace = world.TraceTo(s.trace)
 	if fork.api, err = httpapi.New(c); err != nil {
 		return err
 	}
@@ -148,8 +151,8 @@ func (s *pressedSite) Fork(f func(presstest.Site) error) (err error) {
 // aimGateway replaces a stored gateway with the stand-in. Each POST goes to a new fork, so this precedes each trial.
 func (s *pressedSite) aimGateway() error {
 	var settings notices.Settings
-	err := s.node.machine.State().View(func(tx *store.ReadTx) (err error) {
-		settings, err = notices.StoredSettings(tx, itemKeys)
+	err := s.node.Machine.State().View(func(tx *store.ReadTx) (err error) {
+		settings, err = notices.StoredSettings(tx, world.ItemKeys)
 		return err
 	})
 	if err != nil || settings.Gateway.URL == "" || settings.Gateway == s.gateway {
@@ -157,11 +160,11 @@ func (s *pressedSite) aimGateway() error {
 	}
 
 	settings.Gateway = s.gateway
-	put, err := notices.SettingsItem(itemKeys).Put(settings)
+	put, err := notices.SettingsItem(world.ItemKeys).Put(settings)
 	if err != nil {
 		return err
 	}
-	result, err := s.node.apply(cluster.Request{Command: attendance.SystemCommand("n1", "", put)})
+	result, err := s.node.Apply(cluster.Request{Command: attendance.SystemCommand("n1", "", put)})
 	if err != nil {
 		return err
 	}
@@ -174,7 +177,7 @@ func (s *pressedSite) aimGateway() error {
 // streamlessNode shows no state to an API that starts, and streamlessWatch reports no commits. So the stream, which no
 // link or form opens, stays empty. Loading the latest events into it would be half of the cost of a fork.
 type streamlessNode struct {
-	*fakeNode
+	*world.FakeNode
 	hasStarted atomic.Bool
 }
 
@@ -184,29 +187,29 @@ func (n *streamlessNode) Read(
 	if !n.hasStarted.Load() {
 		return cluster.Freshness{}, nil
 	}
-	return n.fakeNode.Read(ctx, how, f)
+	return n.FakeNode.Read(ctx, how, f)
 }
 
-type streamlessWatch struct{ *fakeWatch }
+type streamlessWatch struct{ *world.FakeWatch }
 
 func (streamlessWatch) Subscribe(func(fsm.Commit)) {}
 
 // promptJobs runs each job before Start returns.
-type promptJobs struct{ *fakeJobs }
+type promptJobs struct{ *world.FakeJobs }
 
 func (p promptJobs) Start(ctx context.Context, t jobs.Task) (jobs.Job, error) {
-	job, err := p.fakeJobs.Start(ctx, t)
+	job, err := p.FakeJobs.Start(ctx, t)
 	if err != nil {
 		return job, err
 	}
-	_ = p.work(ctx) // The job keeps the error, and its page shows it.
+	_ = p.Work(ctx) // The job keeps the error, and its page shows it.
 	return job, nil
 }
 
 func (p promptJobs) copyFor(api func() *httpapi.API) promptJobs {
-	return promptJobs{&fakeJobs{
-		api: api, jobs: slices.Clone(p.jobs), tasks: slices.Clone(p.tasks), results: slices.Clone(p.results),
+	return promptJobs{&world.FakeJobs{
+		API: api, Jobs: slices.Clone(p.Jobs), Tasks: slices.Clone(p.Tasks), Results: slices.Clone(p.Results),
 	}}
 }
 
-func (p promptJobs) forget() { *p.fakeJobs = fakeJobs{api: p.api} }
+func (p promptJobs) forget() { *p.FakeJobs = world.FakeJobs{API: p.API} }

@@ -11,11 +11,12 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/tests/http/presstest"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 // visitors returns all who use the school's pages, by their role.
 func (s *livedSchool) visitors(isWide bool) map[string]presstest.Visitor {
-	inside, answers := managedNode.URL, s.answers()
+	inside, answers := world.ManagedNode.URL, s.answers()
 	with := func(name, value string) map[string]string {
 		more := maps.Clone(answers)
 		more[name] = value
@@ -25,7 +26,7 @@ func (s *livedSchool) visitors(isWide bool) map[string]presstest.Visitor {
 		return presstest.Visitor{Start: []string{inside + path}, Answers: with("code", s.codes[scope])}
 	}
 	guardian := func(origin string) presstest.Visitor {
-		start := []string{origin + "/family?k=" + anisLink.Code()}
+		start := []string{origin + "/family?k=" + world.AnisLink.Code()}
 		return presstest.Visitor{Start: start, Answers: with("digits", "7890")}
 	}
 	// A browser keeps these pages for times without a connection.
@@ -35,42 +36,42 @@ func (s *livedSchool) visitors(isWide bool) map[string]presstest.Visitor {
 	}
 
 	all := map[string]presstest.Visitor{
-		"administrator":    s.user(inside, adminID, "/admin/people?active=false", "/recap?month=2026-11"),
-		"homeroom teacher": s.user(inside, teacherID),
+		"administrator":    s.user(inside, world.AdminID, "/admin/people?active=false", "/recap?month=2026-11"),
+		"homeroom teacher": s.user(inside, world.TeacherID),
 		"subject teacher":  s.user(inside, livedSubjectTeacher),
 		"front desk":       s.user(inside, livedFrontDesk),
 		"principal":        s.user(inside, livedPrincipal),
 		"counsellor":       s.user(inside, livedCounsellor),
 		"staff":            s.user(inside, livedClerk),
-		"pupil":            s.user(inside, aniID),
+		"pupil":            s.user(inside, world.AniID),
 		"guardian":         guardian(inside),
 		"guest":            {Start: kept, Answers: answers},
 		"wall":             device("/wall", "display"),
 		"kiosk":            device("/kiosk", "kiosk"),
 		"gate screen":      device("/gate", "gate"),
-		"pupil at home":    s.user(publicOrigin, aniID),
-		"guardian at home": guardian(publicOrigin),
-		"guest at home":    {Start: []string{publicOrigin + "/"}, Answers: answers},
+		"pupil at home":    s.user(world.PublicOrigin, world.AniID),
+		"guardian at home": guardian(world.PublicOrigin),
+		"guest at home":    {Start: []string{world.PublicOrigin + "/"}, Answers: answers},
 	}
 	if isWide || s.hasGate {
-		all["homeroom teacher at home"] = s.user(publicOrigin, teacherID)
+		all["homeroom teacher at home"] = s.user(world.PublicOrigin, world.TeacherID)
 	}
 	if isWide && s.hasGate {
-		all["front desk at home"] = s.user(publicOrigin, livedFrontDesk)
-		all["principal at home"] = s.user(publicOrigin, livedPrincipal)
+		all["front desk at home"] = s.user(world.PublicOrigin, livedFrontDesk)
+		all["principal at home"] = s.user(world.PublicOrigin, livedPrincipal)
 	}
 	return all
 }
 
 // widerVisitors returns those whose pages change with widenPermissions.
 func (s *livedSchool) widerVisitors(isWide bool) map[string]presstest.Visitor {
-	inside := managedNode.URL
+	inside := world.ManagedNode.URL
 	all := map[string]presstest.Visitor{
 		"principal": s.user(inside, livedPrincipal, "/groups/2/stand-in", "/recap?month=2026-11"),
 		"stand-in":  s.user(inside, livedSubjectTeacher, "/groups/2"),
 	}
 	if isWide {
-		all["homeroom teacher"] = s.user(inside, teacherID)
+		all["homeroom teacher"] = s.user(inside, world.TeacherID)
 	}
 	return all
 }
@@ -81,7 +82,7 @@ func (s *livedSchool) user(origin string, id int, paths ...string) presstest.Vis
 	for _, path := range paths {
 		start = append(start, origin+path)
 	}
-	signIn := &http.Cookie{Name: "hadir_session", Value: s.token[id], Path: "/"}
+	signIn := &http.Cookie{Name: "hadir_session", Value: s.Token[id], Path: "/"}
 	return presstest.Visitor{Start: start, Cookies: []*http.Cookie{signIn}, Answers: s.answers()}
 }
 
@@ -90,11 +91,11 @@ func (s *livedSchool) user(origin string, id int, paths ...string) presstest.Vis
 func (s *livedSchool) answers() map[string]string {
 	var logo strings.Builder
 	if err := png.Encode(&logo, image.NewGray(image.Rect(0, 0, 64, 64))); err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	const newPassword = "perahu-hijau-2718"
 	return map[string]string{
-		"current_password": testPassword, "password": newPassword, "repeated_password": newPassword,
+		"current_password": world.TestPassword, "password": newPassword, "repeated_password": newPassword,
 		"name": "Baru", "q": "Ani", "who": "Ani", "text": "Demam", "reason": "Keliru", "note": "Keliru",
 		"subject": "IPA", "phone": "081000009999", "card": "0087654321", "first": "2026-12-04",
 		"pick": "", "passwords": "", "confirmed": "", "confirm": "", "anyway": "",

@@ -19,28 +19,13 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/eventjson"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
-
-// decideQueued decides a check-in that was queued at n3 since a time.
-func (w *world) decideQueued(user uint64, kind attendance.Kind, key string, since time.Time) attendance.Outcome {
-	w.t.Helper()
-	w.node.mu.Lock()
-	defer w.node.mu.Unlock()
-	result, err := w.node.apply(cluster.Request{ReceivedAt: since, Command: attendance.Command{
-		Principal: attendance.Principal{Kind: attendance.UserPrincipal, ID: user}, Key: key, Node: "n3",
-		Body: attendance.CheckIn{UserID: user, Kind: kind, Recorded: true},
-	}})
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	return result.Outcome
-}
 
 // rows parses CSV.
 func rows(t testing.TB, body []byte) [][]string {
@@ -64,18 +49,18 @@ func column(rows [][]string, name string) []string {
 
 func TestCSV(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.tokenOf(budiID)
-	w.node.setUp(t, attendance.PutUser{UserID: budiID, Name: `=HYPERLINK("http://x","Budi")`, Email: "-budi@sekolah.test", Role: attendance.Student, Active: new(true)})
-	w.node.setUp(t, attendance.PutUser{UserID: citraID, Name: "Citra, \"日本\" é", Email: emails[citraID], Role: attendance.Student, Active: new(true)})
+	w := world.New(t)
+	w.TokenOf(world.BudiID)
+	w.Node.SetUp(t, attendance.PutUser{UserID: world.BudiID, Name: `=HYPERLINK("http://x","Budi")`, Email: "-budi@sekolah.test", Role: attendance.Student, Active: new(true)})
+	w.Node.SetUp(t, attendance.PutUser{UserID: world.CitraID, Name: "Citra, \"日本\" é", Email: world.Emails[world.CitraID], Role: attendance.Student, Active: new(true)})
 	// 03:00 in Jakarta is the day before in UTC.
-	w.clock.Freeze()
-	w.clock.Set(time.Date(2026, 12, 6, 20, 0, 0, 12e6, time.UTC))
-	w.want(w.checkIn(aniID, key1, `{"type":"in","latitude":-6.2009,"longitude":106.8451,"accuracy_m":18}`), http.StatusCreated, "")
-	w.want(w.checkIn(budiID, key1, `{"type":"in","location_error":"denied"}`), http.StatusCreated, "")
-	w.want(w.checkInAtLevel5(citraID, key1, `{"type":"out","offline":true,"client_time":"2026-12-06T19:00:00Z"}`), http.StatusCreated, "")
-	r := w.do(adminID, "GET", "/api/v1/attendances?date=2026-12-07", "", "Accept", "text/csv")
-	w.want(r, http.StatusOK, "")
+	w.Clock.Freeze()
+	w.Clock.Set(time.Date(2026, 12, 6, 20, 0, 0, 12e6, time.UTC))
+	w.Want(w.CheckIn(world.AniID, world.Key1, `{"type":"in","latitude":-6.2009,"longitude":106.8451,"accuracy_m":18}`), http.StatusCreated, "")
+	w.Want(w.CheckIn(world.BudiID, world.Key1, `{"type":"in","location_error":"denied"}`), http.StatusCreated, "")
+	w.Want(w.CheckInAtLevel5(world.CitraID, world.Key1, `{"type":"out","offline":true,"client_time":"2026-12-06T19:00:00Z"}`), http.StatusCreated, "")
+	r := w.Do(world.AdminID, "GET", "/api/v1/attendances?date=2026-12-07", "", "Accept", "text/csv")
+	w.Want(r, http.StatusOK, "")
 	for name, want := range map[string]string{
 		"Content-Type": "text/csv; charset=utf-8; header=present", "Content-Disposition": `attachment; filename="attendances-2026-12-07.csv"`,
 		"Vary": "Accept", "X-Hadir-As-Of": "2026-12-06T20:00:00.012Z", "X-Hadir-Stale": "false",
@@ -95,7 +80,7 @@ func TestCSV(t *testing.T) {
 		`13,3,Ani,ani@sekolah.test,in,2026-12-07,03:00:00,T,T,` +
 			`-6.2009,106.8451,18,,false,,,n1,T,T,unknown,self,false,none,false`, "",
 	}, "\r\n")
-	if diff := cmp.Diff(strings.ReplaceAll(want, "T,T", "2026-12-06T20:00:00.012Z,2026-12-06T20:00:00.012Z"), string(r.body)); diff != "" {
+	if diff := cmp.Diff(strings.ReplaceAll(want, "T,T", "2026-12-06T20:00:00.012Z,2026-12-06T20:00:00.012Z"), string(r.Bytes)); diff != "" {
 		t.Error(diff)
 	}
 	// Filters and scopes are the same as for the list.
@@ -103,26 +88,26 @@ func TestCSV(t *testing.T) {
 		who         int
 		query, want string
 	}{
-		{adminID, "", "5 4 3"}, {adminID, "type=in", "4 3"}, {adminID, "q=citra", "5"}, {adminID, "date=2026-12-06", ""}, {aniID, "", "3"},
-		{teacherID, "", "4 3"}, {adminID, "from=2026-12-07&to=2026-12-08&user_id=4", "4"},
+		{world.AdminID, "", "5 4 3"}, {world.AdminID, "type=in", "4 3"}, {world.AdminID, "q=citra", "5"}, {world.AdminID, "date=2026-12-06", ""}, {world.AniID, "", "3"},
+		{world.TeacherID, "", "4 3"}, {world.AdminID, "from=2026-12-07&to=2026-12-08&user_id=4", "4"},
 	} {
-		r := w.get(c.who, "/api/v1/attendances?format=csv&"+c.query)
-		w.want(r, http.StatusOK, "")
-		if got := strings.Join(column(rows(t, r.body), "user_id"), " "); got != c.want {
+		r := w.Get(c.who, "/api/v1/attendances?format=csv&"+c.query)
+		w.Want(r, http.StatusOK, "")
+		if got := strings.Join(column(rows(t, r.Bytes), "user_id"), " "); got != c.want {
 			t.Errorf("user %d, %q: %s, want %s", c.who, c.query, got, c.want)
 		}
 	}
-	if got := w.get(adminID, "/api/v1/attendances?format=csv&from=2026-12-07&to=2026-12-08").Header.Get("Content-Disposition"); got != `attachment; filename="attendances-2026-12-07-to-2026-12-08.csv"` {
+	if got := w.Get(world.AdminID, "/api/v1/attendances?format=csv&from=2026-12-07&to=2026-12-08").Header.Get("Content-Disposition"); got != `attachment; filename="attendances-2026-12-07-to-2026-12-08.csv"` {
 		t.Errorf("file name: %s", got)
 	}
-	head := w.do(adminID, "HEAD", "/api/v1/attendances", "", "Accept", "text/csv")
-	if head.StatusCode != http.StatusOK || len(head.body) != 0 || head.Header.Get("Content-Disposition") != `attachment; filename="attendances.csv"` {
-		t.Errorf("HEAD: %d %v %q", head.StatusCode, head.Header, head.body)
+	head := w.Do(world.AdminID, "HEAD", "/api/v1/attendances", "", "Accept", "text/csv")
+	if head.StatusCode != http.StatusOK || len(head.Bytes) != 0 || head.Header.Get("Content-Disposition") != `attachment; filename="attendances.csv"` {
+		t.Errorf("HEAD: %d %v %q", head.StatusCode, head.Header, head.Bytes)
 	}
 	for accept, isCSV := range map[string]bool{
 		"text/csv; q=0.5, application/xml": true, "text/csv;q=0": false, "text/html,*/*;q=0.8": false, "": false, "application/json": false, "text/csv;": true,
 	} {
-		r := w.do(adminID, "GET", "/api/v1/attendances", "", "Accept", accept)
+		r := w.Do(world.AdminID, "GET", "/api/v1/attendances", "", "Accept", accept)
 		if got := strings.HasPrefix(r.Header.Get("Content-Type"), "text/csv"); got != isCSV {
 			t.Errorf("Accept %q: %s", accept, r.Header.Get("Content-Type"))
 		}
@@ -136,24 +121,24 @@ func TestCSV(t *testing.T) {
 		"format=ods":           {400, "invalid_query"},
 		"format=csv&user_id=5": {403, "forbidden"}, "format=csv&min_index=9999": {503, "behind"},
 	} {
-		r := w.get(aniID, "/api/v1/attendances?"+path)
-		w.want(r, want.status, want.code)
+		r := w.Get(world.AniID, "/api/v1/attendances?"+path)
+		w.Want(r, want.status, want.code)
 	}
 }
 
 // addCheckIns adds n check-ins of Ani and Citra in turn, an hour apart.
-func (w *world) addCheckIns(n int) {
-	w.t.Helper()
-	w.node.mu.Lock()
-	defer w.node.mu.Unlock()
+func addCheckIns(w *world.World, n int) {
+	w.T.Helper()
+	w.Node.Mu.Lock()
+	defer w.Node.Mu.Unlock()
 	for i := range n {
-		w.clock.Advance(time.Hour)
-		result, err := w.node.apply(cluster.Request{ReceivedAt: w.clock.Now(), Command: attendance.Command{
+		w.Clock.Advance(time.Hour)
+		result, err := w.Node.Apply(cluster.Request{ReceivedAt: w.Clock.Now(), Command: attendance.Command{
 			Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: "n2",
-			Body: attendance.CheckIn{UserID: []uint64{aniID, citraID}[i%2], Kind: attendance.In},
+			Body: attendance.CheckIn{UserID: []uint64{world.AniID, world.CitraID}[i%2], Kind: attendance.In},
 		}})
 		if err != nil || result.Outcome.Status != attendance.AcceptedStatus {
-			w.t.Fatalf("check-in %d: %+v %v", i, result.Outcome, err)
+			w.T.Fatalf("check-in %d: %+v %v", i, result.Outcome, err)
 		}
 	}
 }
@@ -162,29 +147,29 @@ func (w *world) addCheckIns(n int) {
 // are added in between.
 func TestCSVIsComplete(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.clock.Freeze()
-	w.addCheckIns(2*store.MaxPage + 30)
+	w := world.New(t)
+	w.Clock.Freeze()
+	addCheckIns(w, 2*store.MaxPage+30)
 	var want []string
 	for cursor := ""; ; {
-		r := w.get(adminID, "/api/v1/attendances?limit=200"+cursor)
-		want = append(want, ids(r, "id")...)
-		next, more := r.doc["next_cursor"].(string)
+		r := w.Get(world.AdminID, "/api/v1/attendances?limit=200"+cursor)
+		want = append(want, world.IDs(r, "id")...)
+		next, more := r.Doc["next_cursor"].(string)
 		if !more {
 			break
 		}
 		cursor = "&cursor=" + next
 	}
 	reads := 0
-	w.node.set(func(n *fakeNode) {
-		n.onRead = func() {
+	w.Node.Set(func(n *world.FakeNode) {
+		n.OnRead = func() {
 			reads++
-			w.addCheckIns(1)
+			addCheckIns(w, 1)
 		}
 	})
-	r := w.get(adminID, "/api/v1/attendances?format=csv")
-	w.node.set(func(n *fakeNode) { n.onRead = nil })
-	got := column(rows(t, r.body), "id")
+	r := w.Get(world.AdminID, "/api/v1/attendances?format=csv")
+	w.Node.Set(func(n *world.FakeNode) { n.OnRead = nil })
+	got := column(rows(t, r.Bytes), "id")
 	// The first page may have records that were added before it was read.
 	if got = slices.DeleteFunc(got, func(id string) bool { return !slices.Contains(want, id) }); !slices.Equal(got, want) {
 		t.Errorf("%d rows, want %d", len(got), len(want))
@@ -197,23 +182,23 @@ func TestCSVIsComplete(t *testing.T) {
 // After an error the connection is aborted, so that the file does not look complete.
 func TestFailedCSVEndsTheConnection(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.addCheckIns(3 * store.MaxPage)
-	token := w.tokenOf(adminID)
+	w := world.New(t)
+	addCheckIns(w, 3*store.MaxPage)
+	token := w.TokenOf(world.AdminID)
 	reads := 0
-	w.node.set(func(n *fakeNode) {
-		n.onRead = func() {
+	w.Node.Set(func(n *world.FakeNode) {
+		n.OnRead = func() {
 			if reads++; reads == 3 {
-				n.set(func(n *fakeNode) { n.readErr = store.ErrCorrupt })
+				n.Set(func(n *world.FakeNode) { n.ReadErr = store.ErrCorrupt })
 			}
 		}
 	})
-	request, err := http.NewRequestWithContext(t.Context(), "GET", w.url+"/api/v1/attendances?format=csv", nil)
+	request, err := http.NewRequestWithContext(t.Context(), "GET", w.URL+"/api/v1/attendances?format=csv", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	request.Header.Set("Authorization", "Bearer "+token)
-	response, err := w.browser().Do(request)
+	response, err := w.Browser().Do(request)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -230,13 +215,13 @@ func TestFailedCSVEndsTheConnection(t *testing.T) {
 // The logs have every event by seq, without gaps.
 func TestLogs(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.checkIn(aniID, key1, checkInBody)
-	w.checkIn(aniID, key2, checkInBody)
-	w.checkIn(citraID, key3, `{"type":"out","location_error":"timeout"}`)
-	w.want(w.do(adminID, "POST", "/api/v1/cluster/transfer", ""), http.StatusOK, "")
+	w := world.New(t)
+	w.CheckIn(world.AniID, world.Key1, world.CheckInBody)
+	w.CheckIn(world.AniID, world.Key2, world.CheckInBody)
+	w.CheckIn(world.CitraID, world.Key3, `{"type":"out","location_error":"timeout"}`)
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/cluster/transfer", ""), http.StatusOK, "")
 	var want []json.RawMessage
-	if err := w.node.machine.State().View(func(tx *store.ReadTx) error {
+	if err := w.Node.Machine.State().View(func(tx *store.ReadTx) error {
 		tx.Events(0, 1_000, func(_ uint64, b []byte) bool {
 			e, err := attendance.DecodeEvent(b)
 			if err != nil {
@@ -251,13 +236,13 @@ func TestLogs(t *testing.T) {
 	}
 	page := func(query string) (items []json.RawMessage, next string) {
 		t.Helper()
-		r := w.get(adminID, "/api/v1/logs?"+query)
-		w.want(r, http.StatusOK, "")
+		r := w.Get(world.AdminID, "/api/v1/logs?"+query)
+		w.Want(r, http.StatusOK, "")
 		var doc struct {
 			Items []json.RawMessage `json:"items"`
 			Next  *string           `json:"next_cursor"`
 		}
-		if err := json.Unmarshal(r.body, &doc); err != nil {
+		if err := json.Unmarshal(r.Bytes, &doc); err != nil {
 			t.Fatal(err)
 		}
 		if doc.Next != nil {
@@ -291,9 +276,9 @@ func TestLogs(t *testing.T) {
 		"after=999": "", "before=1": "", "before=3": "user.created secret.rotated", "user_id=5&node_id=n1": "user.created attendance.accepted",
 		"min_index=3&consistency=strong&after=13": "audit.noted",
 	} {
-		r := w.get(adminID, "/api/v1/logs?"+query)
-		w.want(r, http.StatusOK, "")
-		if got := strings.Join(ids(r, "type"), " "); got != types {
+		r := w.Get(world.AdminID, "/api/v1/logs?"+query)
+		w.Want(r, http.StatusOK, "")
+		if got := strings.Join(world.IDs(r, "type"), " "); got != types {
 			t.Errorf("%s: %s, want %s", query, got, types)
 		}
 	}
@@ -301,17 +286,17 @@ func TestLogs(t *testing.T) {
 		"event_type=tap": "event_type", "after=-1": "after", "after=x": "after", "before=0": "before", "after=1&before=2": "before", "limit=201": "limit",
 		"cursor=1": "cursor", "user_id=0": "user_id",
 	} {
-		r := w.get(adminID, "/api/v1/logs?"+query)
-		w.want(r, http.StatusBadRequest, "invalid_query")
-		if !strings.Contains(string(r.body), field) {
-			t.Errorf("%s: %s", query, r.body)
+		r := w.Get(world.AdminID, "/api/v1/logs?"+query)
+		w.Want(r, http.StatusBadRequest, "invalid_query")
+		if !strings.Contains(string(r.Bytes), field) {
+			t.Errorf("%s: %s", query, r.Bytes)
 		}
 	}
 	// The logs of a record have the same bytes.
-	trail := w.get(aniID, "/api/v1/attendances/11/logs")
+	trail := w.Get(world.AniID, "/api/v1/attendances/11/logs")
 	for _, item := range whole[10:12] {
-		if !bytes.Contains(trail.body, item) {
-			t.Errorf("%s is not in %s", item, trail.body)
+		if !bytes.Contains(trail.Bytes, item) {
+			t.Errorf("%s is not in %s", item, trail.Bytes)
 		}
 	}
 }
@@ -319,57 +304,57 @@ func TestLogs(t *testing.T) {
 // A request with a filter that matches nothing reads a bounded number of events and returns a cursor.
 func TestLogsAreBounded(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := world.New(t)
 	var noise []attendance.Body
 	for i := range 250 {
 		noise = append(noise, attendance.Audit{Action: "noise", Subject: fmt.Sprint(i)})
 	}
 	for range 21 {
-		w.node.setUpAll(t, noise...)
+		w.Node.SetUpAll(t, noise...)
 	}
-	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
-	r := w.get(adminID, "/api/v1/logs?event_type=attendance.accepted")
-	w.want(r, http.StatusOK, "")
-	if len(ids(r, "seq")) != 0 || r.doc["next_cursor"] != "5000" {
-		t.Fatalf("first page: %s", r.body)
+	w.Want(w.CheckIn(world.AniID, world.Key1, world.CheckInBody), http.StatusCreated, "")
+	r := w.Get(world.AdminID, "/api/v1/logs?event_type=attendance.accepted")
+	w.Want(r, http.StatusOK, "")
+	if len(world.IDs(r, "seq")) != 0 || r.Doc["next_cursor"] != "5000" {
+		t.Fatalf("first page: %s", r.Bytes)
 	}
-	r = w.get(adminID, "/api/v1/logs?event_type=attendance.accepted&after=5000")
-	if got := ids(r, "user_id"); !slices.Equal(got, []string{"3"}) || r.doc["next_cursor"] != nil {
-		t.Errorf("second page: %s", r.body)
+	r = w.Get(world.AdminID, "/api/v1/logs?event_type=attendance.accepted&after=5000")
+	if got := world.IDs(r, "user_id"); !slices.Equal(got, []string{"3"}) || r.Doc["next_cursor"] != nil {
+		t.Errorf("second page: %s", r.Bytes)
 	}
-	r = w.get(adminID, "/api/v1/logs?event_type=user.created&before=5200")
-	if len(ids(r, "seq")) != 0 || r.doc["next_cursor"] != "200" {
-		t.Errorf("descending: %s", r.body)
+	r = w.Get(world.AdminID, "/api/v1/logs?event_type=user.created&before=5200")
+	if len(world.IDs(r, "seq")) != 0 || r.Doc["next_cursor"] != "200" {
+		t.Errorf("descending: %s", r.Bytes)
 	}
 }
 
 func TestReviews(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.clock.Freeze()
-	now := w.clock.Now()
+	w := world.New(t)
+	w.Clock.Freeze()
+	now := w.Clock.Now()
 	const days = 24 * time.Hour
-	old := w.decideQueued(aniID, attendance.In, key1, now.Add(-8*days))
-	near := w.decideQueued(aniID, attendance.In, key2, now.Add(-8*days+time.Minute))
-	foreign := w.decideQueued(citraID, attendance.Out, key1, now.Add(-9*days))
-	unknown := w.decideQueued(77, attendance.In, key1, now.Add(-time.Hour))
-	claim := w.checkInAtLevel5(budiID, key1, fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q}`, now.Add(-30*time.Minute).UTC().Format(time.RFC3339)))
-	w.want(claim, http.StatusCreated, "")
-	record := fmt.Sprint(claim.at("attendance.id"))
+	old := w.DecideQueued(world.AniID, attendance.In, world.Key1, now.Add(-8*days))
+	near := w.DecideQueued(world.AniID, attendance.In, world.Key2, now.Add(-8*days+time.Minute))
+	foreign := w.DecideQueued(world.CitraID, attendance.Out, world.Key1, now.Add(-9*days))
+	unknown := w.DecideQueued(77, attendance.In, world.Key1, now.Add(-time.Hour))
+	claim := w.CheckInAtLevel5(world.BudiID, world.Key1, fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q}`, now.Add(-30*time.Minute).UTC().Format(time.RFC3339)))
+	w.Want(claim, http.StatusCreated, "")
+	record := fmt.Sprint(claim.At("attendance.id"))
 	for who, want := range map[int]string{
-		adminID: fmt.Sprint(old.Seq, near.Seq, foreign.Seq, unknown.Seq, " ", record), teacherID: fmt.Sprint(old.Seq, near.Seq, " ", record),
+		world.AdminID: fmt.Sprint(old.Seq, near.Seq, foreign.Seq, unknown.Seq, " ", record), world.TeacherID: fmt.Sprint(old.Seq, near.Seq, " ", record),
 	} {
-		whole := w.get(who, "/api/v1/reviews")
-		w.want(whole, http.StatusOK, "")
-		if got := strings.Join(ids(whole, "seq"), " "); got != want {
+		whole := w.Get(who, "/api/v1/reviews")
+		w.Want(whole, http.StatusOK, "")
+		if got := strings.Join(world.IDs(whole, "seq"), " "); got != want {
 			t.Errorf("%d sees %s, want %s", who, got, want)
 		}
 		for limit := range 6 {
 			var got []string
 			for cursor := ""; ; {
-				r := w.get(who, fmt.Sprintf("/api/v1/reviews?limit=%d%s", limit+1, cursor))
-				got = append(got, ids(r, "seq")...)
-				next, more := r.doc["next_cursor"].(string)
+				r := w.Get(who, fmt.Sprintf("/api/v1/reviews?limit=%d%s", limit+1, cursor))
+				got = append(got, world.IDs(r, "seq")...)
+				next, more := r.Doc["next_cursor"].(string)
 				if !more {
 					break
 				}
@@ -380,72 +365,72 @@ func TestReviews(t *testing.T) {
 			}
 		}
 	}
-	list := w.get(adminID, "/api/v1/reviews")
-	if got := strings.Join(ids(list, "waits_for"), " "); got != "tap tap tap tap claim" {
+	list := w.Get(world.AdminID, "/api/v1/reviews")
+	if got := strings.Join(world.IDs(list, "waits_for"), " "); got != "tap tap tap tap claim" {
 		t.Errorf("reasons are %s", got)
 	}
-	resolve := func(seq any, key, body string) reply {
+	resolve := func(seq any, key, body string) world.Reply {
 		t.Helper()
-		return w.do(adminID, "POST", fmt.Sprintf("/api/v1/reviews/%v", seq), body, "Idempotency-Key", key)
+		return w.Do(world.AdminID, "POST", fmt.Sprintf("/api/v1/reviews/%v", seq), body, "Idempotency-Key", key)
 	}
 	const accept, reject = `{"decision":"accept","note":"dilihat di gerbang ✓"}`, `{"decision":"reject"}`
 	// An accepted review is still checked for duplicates.
-	r := resolve(old.Seq, key1, accept)
-	w.want(r, http.StatusOK, "")
-	if r.doc["became"] != "review.accepted" || r.at("attendance.node_id") != "n3" || r.at("attendance.id") != r.doc["seq"] {
-		t.Errorf("accepted: %s", r.body)
+	r := resolve(old.Seq, world.Key1, accept)
+	w.Want(r, http.StatusOK, "")
+	if r.Doc["became"] != "review.accepted" || r.At("attendance.node_id") != "n3" || r.At("attendance.id") != r.Doc["seq"] {
+		t.Errorf("accepted: %s", r.Bytes)
 	}
 	first := r
-	r = resolve(near.Seq, key2, accept)
-	w.want(r, http.StatusOK, "")
-	if r.doc["became"] != "review.duplicate" || r.doc["delta_ms"] != json.Number("60000") || r.at("attendance.id") != first.at("attendance.id") {
-		t.Errorf("duplicate: %s", r.body)
+	r = resolve(near.Seq, world.Key2, accept)
+	w.Want(r, http.StatusOK, "")
+	if r.Doc["became"] != "review.duplicate" || r.Doc["delta_ms"] != json.Number("60000") || r.At("attendance.id") != first.At("attendance.id") {
+		t.Errorf("duplicate: %s", r.Bytes)
 	}
-	r = resolve(foreign.Seq, key3, reject)
-	if w.want(r, http.StatusOK, ""); r.doc["became"] != "review.rejected" || r.doc["attendance"] != nil {
-		t.Errorf("rejected: %s", r.body)
+	r = resolve(foreign.Seq, world.Key3, reject)
+	if w.Want(r, http.StatusOK, ""); r.Doc["became"] != "review.rejected" || r.Doc["attendance"] != nil {
+		t.Errorf("rejected: %s", r.Bytes)
 	}
 	r = resolve(record, "", accept)
-	w.want(r, http.StatusOK, "")
-	if r.doc["became"] != "claim.accepted" || r.at("attendance.first_seen_at") != now.Add(-30*time.Minute).UTC().Truncate(time.Second).Format("2006-01-02T15:04:05.000Z") || r.Header.Get("Idempotency-Key") == "" {
-		t.Errorf("claim: %s", r.body)
+	w.Want(r, http.StatusOK, "")
+	if r.Doc["became"] != "claim.accepted" || r.At("attendance.first_seen_at") != now.Add(-30*time.Minute).UTC().Truncate(time.Second).Format("2006-01-02T15:04:05.000Z") || r.Header.Get("Idempotency-Key") == "" {
+		t.Errorf("claim: %s", r.Bytes)
 	}
 	// A check-in without a user can only be rejected.
 	r = resolve(unknown.Seq, "", accept)
-	w.want(r, http.StatusUnprocessableEntity, "unknown_user")
+	w.Want(r, http.StatusUnprocessableEntity, "unknown_user")
 	r = resolve(unknown.Seq, "", reject)
-	if w.want(r, http.StatusOK, ""); r.doc["became"] != "review.rejected" {
-		t.Errorf("without a user: %s", r.body)
+	if w.Want(r, http.StatusOK, ""); r.Doc["became"] != "review.rejected" {
+		t.Errorf("without a user: %s", r.Bytes)
 	}
-	if got := ids(w.get(adminID, "/api/v1/reviews"), "seq"); len(got) != 0 {
+	if got := world.IDs(w.Get(world.AdminID, "/api/v1/reviews"), "seq"); len(got) != 0 {
 		t.Errorf("still open: %v", got)
 	}
 	// The same request gets its decision again; another one gets the result.
-	before := w.node.proposals()
-	r = resolve(old.Seq, key1, accept)
-	w.want(r, http.StatusOK, "")
-	if r.Header.Get("Idempotency-Replayed") != "true" || r.doc["seq"] != first.doc["seq"] {
-		t.Errorf("again: %s", r.body)
+	before := w.Node.Proposals()
+	r = resolve(old.Seq, world.Key1, accept)
+	w.Want(r, http.StatusOK, "")
+	if r.Header.Get("Idempotency-Replayed") != "true" || r.Doc["seq"] != first.Doc["seq"] {
+		t.Errorf("again: %s", r.Bytes)
 	}
-	if w.node.proposals() != before+1 {
+	if w.Node.Proposals() != before+1 {
 		t.Error("a request with a known key was proposed")
 	}
-	w.want(resolve(old.Seq, key1, reject), http.StatusUnprocessableEntity, "key_reused")
-	before = w.node.proposals()
+	w.Want(resolve(old.Seq, world.Key1, reject), http.StatusUnprocessableEntity, "key_reused")
+	before = w.Node.Proposals()
 	r = resolve(old.Seq, "", reject)
-	w.want(r, http.StatusConflict, "already_resolved")
-	if r.doc["became"] != "review.accepted" || r.doc["seq"] != first.doc["seq"] {
-		t.Errorf("resolved already: %s", r.body)
+	w.Want(r, http.StatusConflict, "already_resolved")
+	if r.Doc["became"] != "review.accepted" || r.Doc["seq"] != first.Doc["seq"] {
+		t.Errorf("resolved already: %s", r.Bytes)
 	}
 	for _, path := range []string{"1", "999", "0", "x", "-1", "99999999999999999999"} {
-		w.want(resolve(path, "", accept), http.StatusNotFound, "not_found")
+		w.Want(resolve(path, "", accept), http.StatusNotFound, "not_found")
 	}
 	for _, body := range []string{`{}`, `{"decision":"maybe"}`, `{"decision":true}`, `{"decision":"accept","note":5}`, `{"decision":"accept","why":"x"}`, `{"decision":"accept","note":"a\u0007b"}`, `{"decision":"accept","note":"` + strings.Repeat("x", 1001) + `"}`} {
-		w.want(resolve(old.Seq, "", body), http.StatusBadRequest, "invalid_body")
+		w.Want(resolve(old.Seq, "", body), http.StatusBadRequest, "invalid_body")
 	}
-	w.want(w.do(teacherID, "POST", fmt.Sprintf("/api/v1/reviews/%d", old.Seq), accept), http.StatusForbidden, "forbidden")
-	w.want(w.get(aniID, "/api/v1/reviews"), http.StatusForbidden, "forbidden")
-	if w.node.proposals() != before {
+	w.Want(w.Do(world.TeacherID, "POST", fmt.Sprintf("/api/v1/reviews/%d", old.Seq), accept), http.StatusForbidden, "forbidden")
+	w.Want(w.Get(world.AniID, "/api/v1/reviews"), http.StatusForbidden, "forbidden")
+	if w.Node.Proposals() != before {
 		t.Error("a rejected request was proposed")
 	}
 }
@@ -454,61 +439,61 @@ func TestReviews(t *testing.T) {
 // be accepted after the records around it may have been pruned.
 func TestConcurrentReviews(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	now := w.clock.Now()
-	one := w.decideQueued(aniID, attendance.In, key1, now.Add(-8*24*time.Hour))
-	w.node.set(func(n *fakeNode) {
-		n.onPropose = func(cluster.Request) error {
-			n.onPropose = nil
-			_, err := n.apply(cluster.Request{Command: attendance.Command{
-				Principal: attendance.Principal{Kind: attendance.UserPrincipal, ID: adminID}, Key: key3, Node: "n2", Body: attendance.Resolve{Seq: one.Seq},
+	w := world.New(t)
+	now := w.Clock.Now()
+	one := w.DecideQueued(world.AniID, attendance.In, world.Key1, now.Add(-8*24*time.Hour))
+	w.Node.Set(func(n *world.FakeNode) {
+		n.OnPropose = func(cluster.Request) error {
+			n.OnPropose = nil
+			_, err := n.Apply(cluster.Request{Command: attendance.Command{
+				Principal: attendance.Principal{Kind: attendance.UserPrincipal, ID: world.AdminID}, Key: world.Key3, Node: "n2", Body: attendance.Resolve{Seq: one.Seq},
 			}})
 			return err
 		}
 	})
-	r := w.do(adminID, "POST", fmt.Sprintf("/api/v1/reviews/%d", one.Seq), `{"decision":"accept"}`)
-	w.want(r, http.StatusConflict, "already_resolved")
-	if r.doc["became"] != "review.rejected" || r.doc["key"] == nil {
-		t.Errorf("the later request got %s", r.body)
+	r := w.Do(world.AdminID, "POST", fmt.Sprintf("/api/v1/reviews/%d", one.Seq), `{"decision":"accept"}`)
+	w.Want(r, http.StatusConflict, "already_resolved")
+	if r.Doc["became"] != "review.rejected" || r.Doc["key"] == nil {
+		t.Errorf("the later request got %s", r.Bytes)
 	}
-	two := w.decideQueued(aniID, attendance.In, key2, now.Add(-20*24*time.Hour))
-	w.clock.Advance(30 * 24 * time.Hour)
-	w.node.mu.Lock()
-	pruned, err := w.node.apply(cluster.Request{Command: attendance.Command{
+	two := w.DecideQueued(world.AniID, attendance.In, world.Key2, now.Add(-20*24*time.Hour))
+	w.Clock.Advance(30 * 24 * time.Hour)
+	w.Node.Mu.Lock()
+	pruned, err := w.Node.Apply(cluster.Request{Command: attendance.Command{
 		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: "n1",
 		Body: attendance.Prune{Floor: attendance.MillisOf(now.Add(-10 * 24 * time.Hour))},
 	}})
-	w.node.mu.Unlock()
+	w.Node.Mu.Unlock()
 	if err != nil || pruned.Outcome.Status != attendance.DoneStatus {
 		t.Fatalf("prune: %+v %v", pruned.Outcome, err)
 	}
-	w.token = map[int]string{}
+	w.Token = map[int]string{}
 	path := fmt.Sprintf("/api/v1/reviews/%d", two.Seq)
-	w.want(w.do(adminID, "POST", path, `{"decision":"accept"}`), http.StatusUnprocessableEntity, "too_old")
-	w.want(w.do(adminID, "POST", path, `{"decision":"reject"}`), http.StatusOK, "")
-	w.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
-	three := w.decideQueued(budiID, attendance.In, key2, now.Add(-8*24*time.Hour))
-	w.want(w.do(adminID, "POST", fmt.Sprintf("/api/v1/reviews/%d", three.Seq), `{"decision":"reject"}`), http.StatusServiceUnavailable, "no_leader")
+	w.Want(w.Do(world.AdminID, "POST", path, `{"decision":"accept"}`), http.StatusUnprocessableEntity, "too_old")
+	w.Want(w.Do(world.AdminID, "POST", path, `{"decision":"reject"}`), http.StatusOK, "")
+	w.Node.Set(func(n *world.FakeNode) { n.ProposeErr = cluster.ErrNoLeader })
+	three := w.DecideQueued(world.BudiID, attendance.In, world.Key2, now.Add(-8*24*time.Hour))
+	w.Want(w.Do(world.AdminID, "POST", fmt.Sprintf("/api/v1/reviews/%d", three.Seq), `{"decision":"reject"}`), http.StatusServiceUnavailable, "no_leader")
 }
 
 func TestStatsToday(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.clock.Freeze()
-	w.clock.Set(time.Date(2026, 12, 7, 0, 1, 0, 0, time.UTC)) // 07:01 in Jakarta
-	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
-	w.want(w.checkIn(citraID, key1, checkInBody), http.StatusCreated, "")
-	w.want(w.checkIn(aniID, key2, checkInBody), http.StatusConflict, "")
-	w.clock.Advance(time.Minute)
-	w.want(w.checkIn(aniID, key3, `{"type":"out"}`), http.StatusCreated, "")
+	w := world.New(t)
+	w.Clock.Freeze()
+	w.Clock.Set(time.Date(2026, 12, 7, 0, 1, 0, 0, time.UTC)) // 07:01 in Jakarta
+	w.Want(w.CheckIn(world.AniID, world.Key1, world.CheckInBody), http.StatusCreated, "")
+	w.Want(w.CheckIn(world.CitraID, world.Key1, world.CheckInBody), http.StatusCreated, "")
+	w.Want(w.CheckIn(world.AniID, world.Key2, world.CheckInBody), http.StatusConflict, "")
+	w.Clock.Advance(time.Minute)
+	w.Want(w.CheckIn(world.AniID, world.Key3, `{"type":"out"}`), http.StatusCreated, "")
 	stats := func(who int, want string) {
 		t.Helper()
-		r := w.get(who, "/api/v1/stats/today")
-		w.want(r, http.StatusOK, "")
+		r := w.Get(who, "/api/v1/stats/today")
+		w.Want(r, http.StatusOK, "")
 		for _, name := range []string{"index", "as_of", "stale", "incomplete"} {
-			delete(r.doc, name)
+			delete(r.Doc, name)
 		}
-		got, err := json.Marshal(r.doc)
+		got, err := json.Marshal(r.Doc)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -525,47 +510,47 @@ func TestStatsToday(t *testing.T) {
 		"minutes":[{"minute":421,"in":2,"out":0},{"minute":422,"in":0,"out":1}],`
 	const one, two = `{"id":1,"name":"X-1","kind":"class","member_count":2,"arrived":1,"left":1,"present":0}`,
 		`{"id":2,"name":"X-2","kind":"class","member_count":1,"arrived":1,"left":0,"present":1}`
-	stats(adminID, `{`+totals+`"groups":[`+one+`,`+two+`]}`)
-	stats(teacherID, `{`+totals+`"groups":[`+one+`]}`)
-	stats(aniID, `{"date":"2026-12-07","time_zone":"Asia/Jakarta","in":1,"out":1,"people":{"arrived":1,"left":1,"present":0},
+	stats(world.AdminID, `{`+totals+`"groups":[`+one+`,`+two+`]}`)
+	stats(world.TeacherID, `{`+totals+`"groups":[`+one+`]}`)
+	stats(world.AniID, `{"date":"2026-12-07","time_zone":"Asia/Jakarta","in":1,"out":1,"people":{"arrived":1,"left":1,"present":0},
 		"types":{"attendance.accepted":2},"nodes":[{"node_id":"n1","in":1,"out":1}],
 		"minutes":[{"minute":421,"in":1,"out":0},{"minute":422,"in":0,"out":1}],"groups":[]}`)
-	w.clock.Advance(24 * time.Hour)
-	delete(w.token, adminID) // expired
-	stats(adminID, `{"date":"2026-12-08","time_zone":"Asia/Jakarta","in":0,"out":0,"people":{"arrived":0,"left":0,"present":0},
+	w.Clock.Advance(24 * time.Hour)
+	delete(w.Token, world.AdminID) // expired
+	stats(world.AdminID, `{"date":"2026-12-08","time_zone":"Asia/Jakarta","in":0,"out":0,"people":{"arrived":0,"left":0,"present":0},
 		"types":{},"nodes":[],"minutes":[],"groups":[{"id":1,"name":"X-1","kind":"class","member_count":2,"arrived":0,"left":0,"present":0},
 		{"id":2,"name":"X-2","kind":"class","member_count":1,"arrived":0,"left":0,"present":0}]}`)
-	w.want(w.get(adminID, "/api/v1/stats/today?day=1"), http.StatusBadRequest, "invalid_query")
-	w.want(w.get(adminID, "/api/v1/stats/today?min_index=9999"), http.StatusServiceUnavailable, "behind")
+	w.Want(w.Get(world.AdminID, "/api/v1/stats/today?day=1"), http.StatusBadRequest, "invalid_query")
+	w.Want(w.Get(world.AdminID, "/api/v1/stats/today?min_index=9999"), http.StatusServiceUnavailable, "behind")
 }
 
 // The first request counts a long day in several reads. The response is still from one moment.
 func TestStatsOfALongDay(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.clock.Freeze()
-	w.clock.Set(time.Date(2026, 12, 6, 17, 0, 0, 0, time.UTC)) // midnight in Jakarta
+	w := world.New(t)
+	w.Clock.Freeze()
+	w.Clock.Set(time.Date(2026, 12, 6, 17, 0, 0, 0, time.UTC)) // midnight in Jakarta
 	var people []attendance.Body
 	const crowd = 2*store.MaxPage + 50
 	for i := range crowd {
 		people = append(people, attendance.PutUser{Name: fmt.Sprint("P", i), Email: fmt.Sprintf("p%d@x.test", i), Role: attendance.Student, Active: new(true)})
 	}
 	for len(people) > 0 {
-		w.node.setUpAll(t, people[:50]...)
+		w.Node.SetUpAll(t, people[:50]...)
 		people = people[50:]
 	}
 	for i := range crowd {
-		if out := w.decideQueued(uint64(goneID+1+i), attendance.In, "", w.clock.Now()); out.Status != attendance.AcceptedStatus {
+		if out := w.DecideQueued(uint64(world.GoneID+1+i), attendance.In, "", w.Clock.Now()); out.Status != attendance.AcceptedStatus {
 			t.Fatalf("%+v", out)
 		}
 	}
 	reads := 0
-	w.tokenOf(adminID)
-	w.node.set(func(n *fakeNode) { n.onRead = func() { reads++ } })
+	w.TokenOf(world.AdminID)
+	w.Node.Set(func(n *world.FakeNode) { n.OnRead = func() { reads++ } })
 	for _, maxReads := range []int{6, 1} { // the first request also identifies the caller
-		r := w.get(adminID, "/api/v1/stats/today")
-		if r.at("people.arrived") != json.Number(fmt.Sprint(crowd)) || r.doc["in"] != json.Number(fmt.Sprint(crowd)) {
-			t.Errorf("stats: %s", r.body)
+		r := w.Get(world.AdminID, "/api/v1/stats/today")
+		if r.At("people.arrived") != json.Number(fmt.Sprint(crowd)) || r.Doc["in"] != json.Number(fmt.Sprint(crowd)) {
+			t.Errorf("stats: %s", r.Bytes)
 		}
 		if reads > maxReads {
 			t.Errorf("%d reads, want at maxReads %d", reads, maxReads)
@@ -598,10 +583,10 @@ func (c *slowClient) Write(b []byte) (int, error) {
 // disconnected.
 func TestCSVDeadlines(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.clock.Freeze()
-	w.addCheckIns(2*store.MaxPage + 10)
-	token := w.tokenOf(adminID)
+	w := world.New(t)
+	w.Clock.Freeze()
+	addCheckIns(w, 2*store.MaxPage+10)
+	token := w.TokenOf(world.AdminID)
 	download := func(breaks int) (c *slowClient, aborted bool) {
 		r := httptest.NewRequest("GET", "/api/v1/attendances?format=csv", nil)
 		r = r.WithContext(context.WithValue(r.Context(), http.ServerContextKey, &http.Server{}))
@@ -614,7 +599,7 @@ func TestCSVDeadlines(t *testing.T) {
 			}
 			aborted = p != nil
 		}()
-		w.api.ServeHTTP(c, r)
+		w.API.ServeHTTP(c, r)
 		return c, false
 	}
 	c, aborted := download(0)
@@ -634,8 +619,8 @@ func TestCSVDeadlines(t *testing.T) {
 // The client never completes the header of its request.
 func TestSlowHeaderTimesOut(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	server := httpapi.NewServer(w.api, slog.New(slog.DiscardHandler))
+	w := world.New(t)
+	server := httpapi.NewServer(w.API, slog.New(slog.DiscardHandler))
 	if server.ReadHeaderTimeout <= 0 || server.ReadHeaderTimeout > 10*time.Second || server.IdleTimeout <= 0 || server.MaxHeaderBytes > 64<<10 {
 		t.Errorf("limits: %s, %s, %d bytes", server.ReadHeaderTimeout, server.IdleTimeout, server.MaxHeaderBytes)
 	}

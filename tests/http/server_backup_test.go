@@ -16,22 +16,12 @@ import (
 	"github.com/hadir-school/hadir/cluster/datadir"
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
-
-// noArchive fails every backup and restore.
-type noArchive struct{}
-
-func (noArchive) Backup(context.Context, uint64) (*store.Snapshot, error) {
-	return nil, cluster.ErrNotMember
-}
-
-func (noArchive) Restore(context.Context, io.Reader, string) (cluster.Restored, error) {
-	return cluster.Restored{}, cluster.ErrNotEmpty
-}
 
 // fakeArchive backs up a fake node and records what is restored.
 type fakeArchive struct {
-	node     *fakeNode
+	node     *world.FakeNode
 	minIndex uint64
 	got      []byte
 	by       string
@@ -42,7 +32,7 @@ type fakeArchive struct {
 
 func (a *fakeArchive) Backup(_ context.Context, minIndex uint64) (*store.Snapshot, error) {
 	a.minIndex = minIndex
-	return a.node.machine.State().Snapshot()
+	return a.node.Machine.State().Snapshot()
 }
 
 func (a *fakeArchive) Restore(_ context.Context, backup io.Reader, by string) (cluster.Restored, error) {
@@ -58,20 +48,20 @@ func (a *fakeArchive) Restore(_ context.Context, backup io.Reader, by string) (c
 	return cluster.Restored{Backup: store.Header{Seq: 7, Epoch: 3}, Epoch: 4, Seq: 10, Waiting: []string{"n3"}}, a.err
 }
 
-func withArchive(t *testing.T) (*world, *fakeArchive) {
+func withArchive(t *testing.T) (*world.World, *fakeArchive) {
 	t.Helper()
 	a := &fakeArchive{}
-	w := newWorld(t, func(c *httpapi.Config) { c.Archive = a })
-	a.node = w.node
+	w := world.New(t, func(c *httpapi.Config) { c.Archive = a })
+	a.node = w.Node
 	return w, a
 }
 
 func TestBackupIsStreamed(t *testing.T) {
 	t.Parallel()
 	w, archive := withArchive(t)
-	r := w.get(adminID, "/api/v1/backup")
-	w.want(r, http.StatusOK, "")
-	h, _, err := store.Verify(t.Context(), bytes.NewReader(r.body))
+	r := w.Get(world.AdminID, "/api/v1/backup")
+	w.Want(r, http.StatusOK, "")
+	h, _, err := store.Verify(t.Context(), bytes.NewReader(r.Bytes))
 	if err != nil || h.Cluster != (attendance.ClusterID{1, 2, 3}) {
 		t.Fatalf("%+v, %v", h, err)
 	}
@@ -79,20 +69,20 @@ func TestBackupIsStreamed(t *testing.T) {
 		t.Errorf("header: %v", r.Header)
 	}
 	// The backup has the audit event of itself.
-	if archive.minIndex != w.node.Applied() || h.Index != archive.minIndex {
-		t.Errorf("backup of index %d, minimum %d, audit event at %d", h.Index, archive.minIndex, w.node.Applied())
+	if archive.minIndex != w.Node.Applied() || h.Index != archive.minIndex {
+		t.Errorf("backup of index %d, minimum %d, audit event at %d", h.Index, archive.minIndex, w.Node.Applied())
 	}
-	if err := w.node.machine.State().View(func(tx *store.ReadTx) error {
+	if err := w.Node.Machine.State().View(func(tx *store.ReadTx) error {
 		e, err := tx.Event(h.Seq)
-		if note, ok := e.Detail.(attendance.AuditNote); !ok || note.Action != "backup.taken" || e.Principal.ID != adminID {
+		if note, ok := e.Detail.(attendance.AuditNote); !ok || note.Action != "backup.taken" || e.Principal.ID != world.AdminID {
 			t.Errorf("the last event: %+v, %v", e, err)
 		}
 		return nil
 	}); err != nil {
 		t.Error(err)
 	}
-	w.want(w.get(adminID, "/api/v1/backup?x=1"), http.StatusBadRequest, "invalid_query")
-	if r := w.do(adminID, "HEAD", "/api/v1/backup", ""); r.StatusCode != http.StatusOK || len(r.body) != 0 {
+	w.Want(w.Get(world.AdminID, "/api/v1/backup?x=1"), http.StatusBadRequest, "invalid_query")
+	if r := w.Do(world.AdminID, "HEAD", "/api/v1/backup", ""); r.StatusCode != http.StatusOK || len(r.Bytes) != 0 {
 		t.Errorf("HEAD: %d", r.StatusCode)
 	}
 }
@@ -100,12 +90,12 @@ func TestBackupIsStreamed(t *testing.T) {
 func TestBackupOfADamagedNodeFails(t *testing.T) {
 	t.Parallel()
 	w, _ := withArchive(t)
-	w.tokenOf(adminID)
-	w.node.machine.State().MarkDamaged(errors.New("event 7 cannot be decoded"))
-	r := w.get(adminID, "/api/v1/backup")
-	w.want(r, http.StatusServiceUnavailable, "storage_unavailable")
-	if !bytes.Contains(r.body, []byte("is damaged")) {
-		t.Errorf("body: %s", r.body)
+	w.TokenOf(world.AdminID)
+	w.Node.Machine.State().MarkDamaged(errors.New("event 7 cannot be decoded"))
+	r := w.Get(world.AdminID, "/api/v1/backup")
+	w.Want(r, http.StatusServiceUnavailable, "storage_unavailable")
+	if !bytes.Contains(r.Bytes, []byte("is damaged")) {
+		t.Errorf("body: %s", r.Bytes)
 	}
 }
 
@@ -129,12 +119,12 @@ func TestStolenBackupRevealsNoSecrets(t *testing.T) {
 	t.Parallel()
 	w, _ := withArchive(t)
 	for path, want := range map[string]int{"/api/v1/backup": 0, "/api/v1/backup?unencrypted=true": 2} {
-		r := w.get(adminID, path)
-		if found := secretsIn(t, r.body); r.StatusCode != http.StatusOK || len(found) != want {
+		r := w.Get(world.AdminID, path)
+		if found := secretsIn(t, r.Bytes); r.StatusCode != http.StatusOK || len(found) != want {
 			t.Errorf("%s: status %d, secrets %q", path, r.StatusCode, found)
 		}
 	}
-	w.wantPage(w.get(adminID, "/api/v1/logs"), http.StatusOK, `"note":"unencrypted"`)
+	w.WantPage(w.Get(world.AdminID, "/api/v1/logs"), http.StatusOK, `"note":"unencrypted"`)
 }
 
 // Backups are most important while the cluster has no leader.
@@ -142,18 +132,18 @@ func TestBackupWithoutALeader(t *testing.T) {
 	t.Parallel()
 	for _, refusal := range []error{cluster.ErrNoLeader, cluster.ErrUnknown} {
 		w, _ := withArchive(t)
-		w.tokenOf(adminID)
-		w.node.set(func(n *fakeNode) { n.proposeErr = refusal })
-		r := w.get(adminID, "/api/v1/backup")
-		w.want(r, http.StatusOK, "")
-		if _, _, err := store.Verify(t.Context(), bytes.NewReader(r.body)); err != nil {
+		w.TokenOf(world.AdminID)
+		w.Node.Set(func(n *world.FakeNode) { n.ProposeErr = refusal })
+		r := w.Get(world.AdminID, "/api/v1/backup")
+		w.Want(r, http.StatusOK, "")
+		if _, _, err := store.Verify(t.Context(), bytes.NewReader(r.Bytes)); err != nil {
 			t.Error(err)
 		}
 	}
 	w, _ := withArchive(t)
-	w.tokenOf(adminID)
-	w.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrOverloaded })
-	w.want(w.get(adminID, "/api/v1/backup"), http.StatusServiceUnavailable, "overloaded")
+	w.TokenOf(world.AdminID)
+	w.Node.Set(func(n *world.FakeNode) { n.ProposeErr = cluster.ErrOverloaded })
+	w.Want(w.Get(world.AdminID, "/api/v1/backup"), http.StatusServiceUnavailable, "overloaded")
 }
 
 func TestRestoreReadsTheWholeBody(t *testing.T) {
@@ -161,15 +151,15 @@ func TestRestoreReadsTheWholeBody(t *testing.T) {
 	w, archive := withArchive(t)
 	large := strings.Repeat("backup ", 100_000) // above the limit of other bodies
 	octets := []string{"Content-Type", "application/octet-stream"}
-	r := w.do(adminID, "POST", "/api/v1/restore", large, octets...)
-	w.want(r, http.StatusOK, "")
-	if string(archive.got) != large || archive.by != emails[adminID] {
+	r := w.Do(world.AdminID, "POST", "/api/v1/restore", large, octets...)
+	w.Want(r, http.StatusOK, "")
+	if string(archive.got) != large || archive.by != world.Emails[world.AdminID] {
 		t.Errorf("%d bytes of %d, by %q", len(archive.got), len(large), archive.by)
 	}
-	if r.at("epoch") != "0102030000000000-4" || fmt.Sprint(r.at("seq")) != "10" || fmt.Sprint(r.at("waiting")) != "[n3]" || r.at("backup.epoch") != "0000000000000000-3" {
-		t.Errorf("response: %s", r.body)
+	if r.At("epoch") != "0102030000000000-4" || fmt.Sprint(r.At("seq")) != "10" || fmt.Sprint(r.At("waiting")) != "[n3]" || r.At("backup.epoch") != "0000000000000000-3" {
+		t.Errorf("response: %s", r.Bytes)
 	}
-	w.want(w.do(adminID, "POST", "/api/v1/restore", large), http.StatusUnsupportedMediaType, "unsupported_type")
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/restore", large), http.StatusUnsupportedMediaType, "unsupported_type")
 	for _, tc := range []struct {
 		err    error
 		status int
@@ -181,16 +171,16 @@ func TestRestoreReadsTheWholeBody(t *testing.T) {
 		{cluster.ErrNotMember, 503, "not_ready"},
 	} {
 		archive.err = fmt.Errorf("%w: because", tc.err)
-		w.want(w.do(adminID, "POST", "/api/v1/restore", "x", octets...), tc.status, tc.code)
+		w.Want(w.Do(world.AdminID, "POST", "/api/v1/restore", "x", octets...), tc.status, tc.code)
 	}
 }
 
 func TestBackupsAreForAdmins(t *testing.T) {
 	t.Parallel()
 	w, archive := withArchive(t)
-	for _, who := range []int{0, aniID, teacherID} {
+	for _, who := range []int{0, world.AniID, world.TeacherID} {
 		for _, route := range [][2]string{{"GET", "backup"}, {"POST", "restore"}} {
-			r := w.do(who, route[0], "/api/v1/"+route[1], "", "Content-Type", "application/octet-stream")
+			r := w.Do(who, route[0], "/api/v1/"+route[1], "", "Content-Type", "application/octet-stream")
 			if r.StatusCode != http.StatusUnauthorized && r.StatusCode != http.StatusForbidden {
 				t.Errorf("%v as %d: %d", route, who, r.StatusCode)
 			}
@@ -204,17 +194,17 @@ func TestBackupsAreForAdmins(t *testing.T) {
 func TestOneBackupOrRestoreAtATime(t *testing.T) {
 	t.Parallel()
 	w, archive := withArchive(t)
-	w.tokenOf(adminID)
+	w.TokenOf(world.AdminID)
 	archive.started, archive.release = make(chan struct{}), make(chan struct{})
-	done := make(chan reply)
+	done := make(chan world.Reply)
 	go func() {
-		done <- w.do(adminID, "POST", "/api/v1/restore", "x", "Content-Type", "application/octet-stream")
+		done <- w.Do(world.AdminID, "POST", "/api/v1/restore", "x", "Content-Type", "application/octet-stream")
 	}()
 	<-archive.started
-	w.want(w.get(adminID, "/api/v1/backup"), http.StatusConflict, "busy")
-	w.want(w.do(adminID, "POST", "/api/v1/restore", "x", "Content-Type", "application/octet-stream"), http.StatusConflict, "busy")
+	w.Want(w.Get(world.AdminID, "/api/v1/backup"), http.StatusConflict, "busy")
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/restore", "x", "Content-Type", "application/octet-stream"), http.StatusConflict, "busy")
 	close(archive.release)
-	w.want(<-done, http.StatusOK, "")
+	w.Want(<-done, http.StatusOK, "")
 	archive.started = nil
-	w.want(w.get(adminID, "/api/v1/backup"), http.StatusOK, "")
+	w.Want(w.Get(world.AdminID, "/api/v1/backup"), http.StatusOK, "")
 }

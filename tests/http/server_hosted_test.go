@@ -2,7 +2,6 @@ package http_test
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -16,64 +15,17 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/export/gateway/gatewaytest"
-	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/stream"
-	"github.com/hadir-school/hadir/internal/clock/clocktest"
 	"github.com/hadir-school/hadir/jobs"
-	"github.com/hadir-school/hadir/jobs/backup"
-	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/parents/notices"
-	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/health"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/school/site/hosting"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
-var smp1 = hosting.Hosting{URL: "https://smp1.absen.example.org", Operator: "Pak Dedi, 0811 222"}
-
 const hostedSignIn = "__Host-hadir_session"
-
-// hosted returns the school of a world as an operator runs it after a move. Its backups report an error.
-func (w *world) hosted(h hosting.Hosting) *world {
-	w.t.Helper()
-	keeper := &fakeKeeper{reports: []backup.Report{{
-		Node: "n1", Dir: "/srv/smp1/copies", Key: store.Fingerprint{1},
-		Result: backup.Result{Good: w.clock.Now(), SameDisk: true, Fault: backup.ErrFull, Detail: "write /srv/smp1"},
-		Files:  []backup.File{{Name: backupName, At: clocktest.Start, Size: 8, Key: store.Fingerprint{1}}},
-		Disks:  []backup.Disk{{Dir: "/media/USB", Free: 16e9}},
-	}}}
-	w.node.set(func(n *fakeNode) { n.status = keepOneServer })
-
-	c := w.config
-	c.Hosting, c.Metrics = h, nil
-	c.Demo, c.Accounts = nil, nil
-	c.Watcher, c.Backups = newWatch(w.node), newBackups(keeper)
-	c.Address = domain.Service{Keys: itemKeys, Report: func() domain.Served { return domain.Served{Proxy: h.URL} }}
-	api, err := httpapi.New(c)
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	server := httptest.NewServer(api)
-	w.t.Cleanup(server.Close)
-	w.t.Cleanup(func() { api.Close(context.Background()) })
-
-	moved := *w
-	moved.token = make(map[int]string)
-	for user, token := range w.token { // A hosted school ends the sessions whose passwords were not checked.
-		key := bytes.Repeat([]byte{7}, 32)
-		if claims, ok := access.OpenToken(token, key); ok {
-			if claims.ID, err = access.NewSignInID(c.Rand, access.SignInFlags{}); err != nil {
-				w.t.Fatal(err)
-			}
-			moved.token[user] = claims.Sign(key)
-		}
-	}
-	moved.api, moved.config = api, c
-	moved.url, moved.transport = server.URL, server.Client().Transport
-	return &moved
-}
 
 // hostedAreas has the beginnings of the paths that a hosted school has. Add a new one only if its routes neither show
 // nor change anything of the machine. Otherwise mark them with AboutMachine.
@@ -103,7 +55,7 @@ var areaOf = regexp.MustCompile(`^(/api/v1|/admin/backups|/admin)?(/[^/]*)?`).Fi
 func TestHostedSchoolHasOnlyKnownAreas(t *testing.T) {
 	t.Parallel()
 	var found []string
-	for _, r := range newWorld(t).hosted(smp1).api.Routes() {
+	for _, r := range world.New(t).Hosted(world.Smp1).API.Routes() {
 		found = append(found, areaOf(r.Path))
 	}
 	slices.Sort(found)
@@ -123,14 +75,14 @@ func TestHostedSchoolHasOnlyKnownAreas(t *testing.T) {
 var anyVariable = regexp.MustCompile(`\{[^/]*}`)
 
 // visit requests a route with 3 for each variable, and without a body. header has names and values in turn.
-func (w *world) visit(route auth.Route, header ...string) *httptest.ResponseRecorder {
-	target := w.config.Hosting.URL + anyVariable.ReplaceAllString(route.Path, "3")
-	r := httptest.NewRequestWithContext(w.t.Context(), route.Method, target, nil)
+func visit(w *world.World, route auth.Route, header ...string) *httptest.ResponseRecorder {
+	target := w.Config.Hosting.URL + anyVariable.ReplaceAllString(route.Path, "3")
+	r := httptest.NewRequestWithContext(w.T.Context(), route.Method, target, nil)
 	for pair := range slices.Chunk(header, 2) {
 		r.Header.Set(pair[0], pair[1])
 	}
 	response := httptest.NewRecorder()
-	w.api.ServeHTTP(response, r)
+	w.API.ServeHTTP(response, r)
 	return response
 }
 
@@ -148,7 +100,7 @@ func wantNoMachine(t testing.TB, path string, response *httptest.ResponseRecorde
 		return
 	}
 
-	body := strings.ToLower(withoutIDs(response.Body.String()))
+	body := strings.ToLower(world.WithoutIDs(response.Body.String()))
 	for _, word := range ofTheMachine {
 		isHistory := path == "/admin/audit" && word == "domain" // The school had one before it moved in.
 		if i := strings.Index(body, word); i >= 0 && !isHistory {
@@ -159,18 +111,18 @@ func wantNoMachine(t testing.TB, path string, response *httptest.ResponseRecorde
 
 func TestNoRouteShowsAHostedSchoolItsMachine(t *testing.T) {
 	t.Parallel()
-	own := newWorld(t)
-	w := own.hosted(smp1)
-	w.node.set(func(n *fakeNode) { n.status = withFullDisk })
-	asAdmin := []string{"Cookie", hostedSignIn + "=" + w.tokenOf(adminID), "Accept-Language", "en"}
+	own := world.New(t)
+	w := own.Hosted(world.Smp1)
+	w.Node.Set(func(n *world.FakeNode) { n.EditStatus = withFullDisk })
+	asAdmin := []string{"Cookie", hostedSignIn + "=" + w.TokenOf(world.AdminID), "Accept-Language", "en"}
 
 	var lacked int
-	for _, route := range own.api.Routes() {
+	for _, route := range own.API.Routes() {
 		if route.Rescue { // It would end the session.
 			continue
 		}
-		w.clock.Advance(time.Second)
-		response := w.visit(route, asAdmin...)
+		w.Clock.Advance(time.Second)
+		response := visit(w, route, asAdmin...)
 		if response.Code == http.StatusTooManyRequests {
 			t.Errorf("%s %s is limited", route.Method, route.Path)
 		}
@@ -182,38 +134,38 @@ func TestNoRouteShowsAHostedSchoolItsMachine(t *testing.T) {
 			}
 		}
 	}
-	w.englishPage("/admin", smp1.Operator)
+	w.EnglishPage("/admin", world.Smp1.Operator)
 	if lacked == 0 {
 		t.Error("no route is about the machine")
 	}
 }
 
 func withFullDisk(s *cluster.Status) {
-	keepOneServer(s)
+	world.KeepOneServer(s)
 	s.Nodes[0].DiskLow, s.Nodes[0].DiskFree = true, 16e9
 }
 
 func TestCredentialsOfAnotherSchoolOpenNoRoute(t *testing.T) {
 	t.Parallel()
-	neighbour := newWorld(t)
-	neighbour.node.setUp(t, attendance.RotateSecret{Name: "session", Value: bytes.Repeat([]byte{8}, 32)})
-	signedIn := neighbour.tokenOf(adminID)
-	script := school{neighbour}.must(adminID, "POST /tokens", `{"name":"Skrip","scope":"api"}`).at("token").(string)
-	w := newWorld(t).hosted(smp1)
+	neighbour := world.New(t)
+	neighbour.Node.SetUp(t, attendance.RotateSecret{Name: "session", Value: bytes.Repeat([]byte{8}, 32)})
+	signedIn := neighbour.TokenOf(world.AdminID)
+	script := world.School{World: neighbour}.Must(world.AdminID, "POST /tokens", `{"name":"Skrip","scope":"api"}`).At("token").(string)
+	w := world.New(t).Hosted(world.Smp1)
 
 	for name, header := range map[string][]string{
 		"cookie":  {"Cookie", hostedSignIn + "=" + signedIn},
 		"session": {"Authorization", "Bearer " + signedIn},
 		"token":   {"Authorization", "Bearer " + script},
 		// A neighbour can set a cookie for the whole domain, but none with the prefix.
-		"planted cookie": {"Cookie", "hadir_session=" + w.tokenOf(adminID)},
+		"planted cookie": {"Cookie", "hadir_session=" + w.TokenOf(world.AdminID)},
 	} {
-		for _, route := range w.api.Routes() {
+		for _, route := range w.API.Routes() {
 			if route.Access.Public() {
 				continue
 			}
-			response := w.visit(route, header...)
-			isRefused := response.Code == http.StatusUnauthorized || leadsToSignIn(response.Header())
+			response := visit(w, route, header...)
+			isRefused := response.Code == http.StatusUnauthorized || world.LeadsToSignIn(response.Header())
 			if route.IsFamily() {
 				isRefused = response.Code == http.StatusNotFound
 			}
@@ -227,26 +179,26 @@ func TestCredentialsOfAnotherSchoolOpenNoRoute(t *testing.T) {
 func TestPagesOfANeighbourCannotUseTheCookie(t *testing.T) {
 	t.Parallel()
 	const neighbour = "https://smp2.absen.example.org"
-	w := newWorld(t).hosted(smp1)
-	set := w.signIn(emails[adminID], testPassword).Cookies()[0]
+	w := world.New(t).Hosted(world.Smp1)
+	set := w.SignIn(world.Emails[world.AdminID], world.TestPassword).Cookies()[0]
 	if set.Name != hostedSignIn || !set.Secure || set.Path != "/" || set.Domain != "" {
 		t.Fatalf("cookie: %v", set)
 	}
 	cookie := hostedSignIn + "=" + set.Value
 
-	for _, route := range w.api.Routes() {
+	for _, route := range w.API.Routes() {
 		if route.Method == http.MethodGet && route.Path != "/api/v1/stream" {
 			continue
 		}
 		for _, site := range []string{"same-site", ""} { // An old browser sends only the origin.
-			response := w.visit(route, "Cookie", cookie, "Origin", neighbour, "Sec-Fetch-Site", site)
+			response := visit(w, route, "Cookie", cookie, "Origin", neighbour, "Sec-Fetch-Site", site)
 			if response.Code != http.StatusForbidden {
 				t.Errorf("%s %s from %q: %d", route.Method, route.Path, site, response.Code)
 			}
 		}
 	}
 	own := auth.Route{Method: http.MethodPost, Path: "/admin/backups/now"}
-	to := w.visit(own, "Cookie", cookie, "Origin", smp1.URL, "Content-Type", formMedia).Header().Get("Location")
+	to := visit(w, own, "Cookie", cookie, "Origin", world.Smp1.URL, "Content-Type", world.FormMedia).Header().Get("Location")
 	if !strings.HasPrefix(to, "/admin/backups") {
 		t.Errorf("the school's own form leads to %q", to)
 	}
@@ -254,25 +206,25 @@ func TestPagesOfANeighbourCannotUseTheCookie(t *testing.T) {
 
 func TestCookieOfAHostedScreenCountsOnlyOnItsPage(t *testing.T) {
 	t.Parallel()
-	s := school{newWorld(t).hosted(smp1)}
-	code := s.must(adminID, "POST /tokens", `{"name":"Lobi","scope":"display"}`).at("pairing_code")
-	paired := s.form(0, "/wall", fmt.Sprint("code=", code), http.StatusSeeOther).Cookies()[0]
+	s := world.School{World: world.New(t).Hosted(world.Smp1)}
+	code := s.Must(world.AdminID, "POST /tokens", `{"name":"Lobi","scope":"display"}`).At("pairing_code")
+	paired := s.Form(0, "/wall", fmt.Sprint("code=", code), http.StatusSeeOther).Cookies()[0]
 	if paired.Name != "__Host-hadir_display.wall" || paired.Path != "/" {
 		t.Fatalf("cookie: %v", paired)
 	}
 
-	both := paired.Name + "=" + paired.Value + "; " + hostedSignIn + "=" + s.tokenOf(adminID)
-	wantNone(t, s.wantPage(s.do(0, "GET", "/wall", "", "Cookie", both), http.StatusOK), `name="code"`)
-	s.wantPage(s.do(0, "GET", "/admin", "", "Cookie", both), http.StatusOK)
+	both := paired.Name + "=" + paired.Value + "; " + hostedSignIn + "=" + s.TokenOf(world.AdminID)
+	world.WantNone(t, s.WantPage(s.Do(0, "GET", "/wall", "", "Cookie", both), http.StatusOK), `name="code"`)
+	s.WantPage(s.Do(0, "GET", "/admin", "", "Cookie", both), http.StatusOK)
 }
 
 func TestProblemOfTheMachineGoesToTheOperator(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t).hosted(smp1)
-	w.englishPage("/admin", `data-warning="operator"`, `data-warning="no_sheet"`)
-	w.config.Backups.Keeper.(*fakeKeeper).set(nil)
-	w.markSheetPrinted()
-	wantNone(t, w.englishPage("/admin", "All is well"), "data-warning")
+	w := world.New(t).Hosted(world.Smp1)
+	w.EnglishPage("/admin", `data-warning="operator"`, `data-warning="no_sheet"`)
+	w.Config.Backups.Keeper.(*world.FakeKeeper).Set(nil)
+	w.MarkSheetPrinted()
+	world.WantNone(t, w.EnglishPage("/admin", "All is well"), "data-warning")
 
 	for _, c := range []struct {
 		fault             func(*cluster.Status)
@@ -289,13 +241,13 @@ func TestProblemOfTheMachineGoesToTheOperator(t *testing.T) {
 		{func(s *cluster.Status) { s.Nodes[0].LogWrite, s.Nodes[0].SlowDisk = time.Second, true }, "disk_slow",
 			"operator", "on server n1. Find what else uses the disk", health.Warning},
 	} {
-		w.node.set(func(n *fakeNode) { n.status = func(s *cluster.Status) { keepOneServer(s); c.fault(s) } })
-		page := w.englishPage("/admin", `data-warning="`+c.seen+`"`, smp1.Operator)
+		w.Node.Set(func(n *world.FakeNode) { n.EditStatus = func(s *cluster.Status) { world.KeepOneServer(s); c.fault(s) } })
+		page := w.EnglishPage("/admin", `data-warning="`+c.seen+`"`, world.Smp1.Operator)
 		if n := strings.Count(page, "data-warning"); n != 1 {
 			t.Errorf("%s: the school sees %d findings", c.key, n)
 		}
 
-		all, err := w.api.OperatorFindings(t.Context())
+		all, err := w.API.OperatorFindings(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -307,115 +259,115 @@ func TestProblemOfTheMachineGoesToTheOperator(t *testing.T) {
 
 func TestHostedSchoolKeepsWhatItNeedsToLeave(t *testing.T) {
 	t.Parallel()
-	own, _ := withKeeper(t)
-	w := own.hosted(smp1)
-	w.englishPage("/admin/backups", "makes backups automatically", "after the last copied backup", smp1.Operator,
-		`action="/admin/backups/now"`, backupName, `href="/admin/backups/sheet"`, "There is a problem with the backups")
-	file := w.englishForm("/admin/backups/file", "node=n1&file="+backupName)
-	if file.StatusCode != http.StatusOK || !strings.Contains(file.Header.Get("Content-Disposition"), backupName) {
+	own, _ := world.WithKeeper(t)
+	w := own.Hosted(world.Smp1)
+	w.EnglishPage("/admin/backups", "makes backups automatically", "after the last copied backup", world.Smp1.Operator,
+		`action="/admin/backups/now"`, world.BackupName, `href="/admin/backups/sheet"`, "There is a problem with the backups")
+	file := w.EnglishForm("/admin/backups/file", "node=n1&file="+world.BackupName)
+	if file.StatusCode != http.StatusOK || !strings.Contains(file.Header.Get("Content-Disposition"), world.BackupName) {
 		t.Errorf("download: %d %v", file.StatusCode, file.Header)
 	}
 }
 
 func TestHostedSchoolIsPublicAtItsURL(t *testing.T) {
 	t.Parallel()
-	own := newWorld(t)
-	own.setHome(forMembers)
-	own.storePassword(adminID, "admin@sekolah.test")
-	own.want(own.signIn(emails[adminID], "admin@sekolah.test"), http.StatusOK, "")
+	own := world.New(t)
+	own.SetHome(world.ForMembers)
+	own.StorePassword(world.AdminID, "admin@sekolah.test")
+	own.Want(own.SignIn(world.Emails[world.AdminID], "admin@sekolah.test"), http.StatusOK, "")
 
-	s := school{own.hosted(smp1)}
-	s.want(s.signIn(emails[adminID], "admin@sekolah.test"), http.StatusUnauthorized, "unauthenticated")
-	refused := s.form(0, "/sign-in", "login=admin@sekolah.test&password=admin@sekolah.test", http.StatusUnauthorized)
-	wantParts(t, string(refused.body), "<details open>", smp1.Operator)
+	s := world.School{World: own.Hosted(world.Smp1)}
+	s.Want(s.SignIn(world.Emails[world.AdminID], "admin@sekolah.test"), http.StatusUnauthorized, "unauthenticated")
+	refused := s.Form(0, "/sign-in", "login=admin@sekolah.test&password=admin@sekolah.test", http.StatusUnauthorized)
+	world.WantParts(t, string(refused.Bytes), "<details open>", world.Smp1.Operator)
 
-	own.storePassword(adminID, testPassword)
-	slip := string(s.must(adminID, fmt.Sprintf("POST /users/%d/guardian-link", aniID), "").body)
-	wantParts(t, slip, smp1.URL+"/family?k=")
+	own.StorePassword(world.AdminID, world.TestPassword)
+	slip := string(s.Must(world.AdminID, fmt.Sprintf("POST /users/%d/guardian-link", world.AniID), "").Bytes)
+	world.WantParts(t, slip, world.Smp1.URL+"/family?k=")
 }
 
 func TestHostedCheckInNeedsProof(t *testing.T) {
 	t.Parallel()
-	wantProofOfOwnCheckIns(t, school{newSchool(t).hosted(smp1)})
+	wantProofOfOwnCheckIns(t, world.School{World: world.NewSchool(t).Hosted(world.Smp1)})
 }
 
 func TestCheckInAtAPublicServerNeedsProof(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	s.setHome(publicServer)
+	s := world.NewSchool(t)
+	s.SetHome(world.PublicServer)
 	wantProofOfOwnCheckIns(t, s)
 }
 
 func TestProofIsNeededAsSoonAsTheServerIsPublic(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	s.must(aniID, "POST /checkins", arrive)
-	s.setHome(publicServer)
-	s.want(s.send(budiID, "POST /checkins", arrive), http.StatusForbidden, "unproven_place")
-	s.setHome(home.Settings{})
-	s.must(budiID, "POST /checkins", arrive)
+	s := world.NewSchool(t)
+	s.Must(world.AniID, "POST /checkins", world.Arrive)
+	s.SetHome(world.PublicServer)
+	s.Want(s.Send(world.BudiID, "POST /checkins", world.Arrive), http.StatusForbidden, "unproven_place")
+	s.SetHome(home.Settings{})
+	s.Must(world.BudiID, "POST /checkins", world.Arrive)
 }
 
 func TestHomeWarnsWhileAPublicServerRefusesEveryPhone(t *testing.T) {
 	t.Parallel()
 	const warning = `data-warning="no_proof"`
-	for _, remedy := range []func(school){
-		func(s school) { s.gateScreen() },
-		func(s school) {
-			s.must(adminID, "POST /places", `{"name":"Sekolah","latitude":-6.2,"longitude":106.8,"radius_m":100}`)
+	for _, remedy := range []func(world.School){
+		func(s world.School) { s.GateScreen() },
+		func(s world.School) {
+			s.Must(world.AdminID, "POST /places", `{"name":"Sekolah","latitude":-6.2,"longitude":106.8,"radius_m":100}`)
 		},
 	} {
-		s := newSchool(t)
-		wantNone(t, s.page(adminID, "/admin"), warning)
-		s.setHome(publicServer)
-		wantParts(t, s.page(adminID, "/admin"), warning, `href="/admin/places"`)
+		s := world.NewSchool(t)
+		world.WantNone(t, s.Page(world.AdminID, "/admin"), warning)
+		s.SetHome(world.PublicServer)
+		world.WantParts(t, s.Page(world.AdminID, "/admin"), warning, `href="/admin/places"`)
 		remedy(s)
-		wantNone(t, s.page(adminID, "/admin"), warning)
+		world.WantNone(t, s.Page(world.AdminID, "/admin"), warning)
 	}
 }
 
 // wantProofOfOwnCheckIns checks the rules of a server that cannot distinguish school from home.
-func wantProofOfOwnCheckIns(t *testing.T, s school) {
+func wantProofOfOwnCheckIns(t *testing.T, s world.School) {
 	t.Helper()
-	s.setClock(monday, "09:50")
-	s.wantWords(aniID, "/check-in", "You can check in only at school. Ask the admin")
-	s.wantWords(adminID, "/admin/places", "checks in only inside an area", "no proof of being at", "!still counts")
-	s.must(adminID, "POST /places", `{"name":"Sekolah","latitude":-6.2,"longitude":106.8,"radius_m":100}`)
+	s.SetClock(world.Monday, "09:50")
+	s.WantWords(world.AniID, "/check-in", "You can check in only at school. Ask the admin")
+	s.WantWords(world.AdminID, "/admin/places", "checks in only inside an area", "no proof of being at", "!still counts")
+	s.Must(world.AdminID, "POST /places", `{"name":"Sekolah","latitude":-6.2,"longitude":106.8,"radius_m":100}`)
 	at := func(latitude string) string {
 		return `{"type":"in","latitude":` + latitude + `,"longitude":106.8,"accuracy_m":10}`
 	}
-	claim := fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q}`, local(monday, "09:40"))
-	for _, who := range []int{aniID, teacherID, adminID} {
-		for _, body := range []string{arrive, leaves, claim, at("-6.3")} {
-			s.want(s.send(who, "POST /checkins", body), http.StatusForbidden, "unproven_place")
+	claim := fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q}`, world.Local(world.Monday, "09:40"))
+	for _, who := range []int{world.AniID, world.TeacherID, world.AdminID} {
+		for _, body := range []string{world.Arrive, world.Leaves, claim, at("-6.3")} {
+			s.Want(s.Send(who, "POST /checkins", body), http.StatusForbidden, "unproven_place")
 		}
 	}
-	wantNone(t, string(s.must(adminID, "GET /attendances", "").body), `"user_id"`)
+	world.WantNone(t, string(s.Must(world.AdminID, "GET /attendances", "").Bytes), `"user_id"`)
 
-	s.must(aniID, "POST /checkins", at("-6.2"))
-	s.must(teacherID, "POST /checkins", `{"type":"in","user_id":4}`) // She vouches for her pupil, as in a roll call.
-	_, scan := s.gateScreen()
-	s.must(citraID, "POST /checkins", arrive, newPhone(t)(scan())...)
+	s.Must(world.AniID, "POST /checkins", at("-6.2"))
+	s.Must(world.TeacherID, "POST /checkins", `{"type":"in","user_id":4}`) // She vouches for her pupil, as in a roll call.
+	_, scan := s.GateScreen()
+	s.Must(world.CitraID, "POST /checkins", world.Arrive, world.NewPhone(t)(scan())...)
 }
 
 func TestPrivateGatewayNeedsTheOperator(t *testing.T) {
 	t.Parallel()
-	own, gateway := newWorld(t), gatewaytest.New(t)
+	own, gateway := world.New(t), gatewaytest.New(t)
 	ticked := notices.Settings{Language: notices.English, Gateway: gateway.Endpoint}
-	put, err := notices.SettingsItem(itemKeys).Put(ticked)
+	put, err := notices.SettingsItem(world.ItemKeys).Put(ticked)
 	if err != nil {
 		t.Fatal(err)
 	}
-	own.node.setUp(t, put)
+	own.Node.SetUp(t, put)
 	const trial = `{"phone":"081234567890"}`
 
-	refused := school{own.hosted(smp1)}.must(adminID, "POST /gateway/trial", trial)
-	if refused.at("fault") != "private" || len(gateway.Taken()) != 0 || bytes.Contains(refused.body, []byte("127.")) {
-		t.Errorf("the school's own tick counts: %s", refused.body)
+	refused := world.School{World: own.Hosted(world.Smp1)}.Must(world.AdminID, "POST /gateway/trial", trial)
+	if refused.At("fault") != "private" || len(gateway.Taken()) != 0 || bytes.Contains(refused.Bytes, []byte("127.")) {
+		t.Errorf("the school's own tick counts: %s", refused.Bytes)
 	}
-	allowed := smp1
+	allowed := world.Smp1
 	allowed.AllowsPrivateGateway = true
-	school{own.hosted(allowed)}.must(adminID, "POST /gateway/trial", trial)
+	world.School{World: own.Hosted(allowed)}.Must(world.AdminID, "POST /gateway/trial", trial)
 	if len(gateway.Taken()) != 1 {
 		t.Errorf("the gateway has taken %v", gateway.Taken())
 	}
@@ -423,21 +375,21 @@ func TestPrivateGatewayNeedsTheOperator(t *testing.T) {
 
 func TestMachinesNeedTheOperator(t *testing.T) {
 	t.Parallel()
-	own, opened := newWorld(t), smp1
+	own, opened := world.New(t), world.Smp1
 	opened.HasMachines = true
-	school{own}.form(adminID, "/admin/machines", "serial=ABC123&name=Lobi&direction=schedule", http.StatusSeeOther)
+	world.School{World: own}.Form(world.AdminID, "/admin/machines", "serial=ABC123&name=Lobi&direction=schedule", http.StatusSeeOther)
 
 	for h, want := range map[hosting.Hosting]struct {
 		hint   string
 		status int
 	}{
-		smp1:   {"ask the operator: " + smp1.Operator, http.StatusNotFound},
-		opened: {"enter smp1.absen.example.org and the port 80", http.StatusOK},
+		world.Smp1: {"ask the operator: " + world.Smp1.Operator, http.StatusNotFound},
+		opened:     {"enter smp1.absen.example.org and the port 80", http.StatusOK},
 	} {
-		w := own.hosted(h)
-		w.englishPage("/admin/tokens?scope=machine", want.hint)
+		w := own.Hosted(h)
+		w.EnglishPage("/admin/tokens?scope=machine", want.hint)
 		response := httptest.NewRecorder()
-		w.api.ServeMachine(response, httptest.NewRequest(http.MethodGet, "/iclock/cdata?SN=ABC123&options=all", nil))
+		w.API.ServeMachine(response, httptest.NewRequest(http.MethodGet, "/iclock/cdata?SN=ABC123&options=all", nil))
 		if response.Code != want.status {
 			t.Errorf("with machines %v: %d %s", h.HasMachines, response.Code, response.Body)
 		}
@@ -446,10 +398,10 @@ func TestMachinesNeedTheOperator(t *testing.T) {
 
 func TestHostedStreamHasNoFrameAboutTheMachine(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t).hosted(smp1)
-	w.subscribe(adminID, "topics=facts,cluster,queue,presence").next("hello")
+	w := world.New(t).Hosted(world.Smp1)
+	w.Subscribe(world.AdminID, "topics=facts,cluster,queue,presence").Next("hello")
 	for _, topic := range []stream.Topic{stream.Facts, stream.Cluster, stream.Queue, stream.Presence} {
-		if isUnused := w.api.Hub().DropUnused(topic); isUnused == (topic == stream.Facts) {
+		if isUnused := w.API.Hub().DropUnused(topic); isUnused == (topic == stream.Facts) {
 			t.Errorf("%s is unused: %v", topic, isUnused)
 		}
 	}
@@ -457,14 +409,14 @@ func TestHostedStreamHasNoFrameAboutTheMachine(t *testing.T) {
 
 func TestHostedJobErrorNamesOnlyTheOperator(t *testing.T) {
 	t.Parallel()
-	own := newWorld(t)
-	for w, isConcealed := range map[*world]bool{own: false, own.hosted(smp1): true} {
-		_, err := w.api.RunJob(t.Context(), jobID, jobs.Task{Kind: "report", Owner: 999})
+	own := world.New(t)
+	for w, isConcealed := range map[*world.World]bool{own: false, own.Hosted(world.Smp1): true} {
+		_, err := w.API.RunJob(t.Context(), world.JobID, jobs.Task{Kind: "report", Owner: 999})
 		if !errors.Is(err, cluster.ErrBehind) {
 			t.Fatalf("error: %v", err)
 		}
 		hasCause := strings.Contains(err.Error(), cluster.ErrBehind.Error())
-		if hasCause == isConcealed || strings.Contains(err.Error(), smp1.Operator) != isConcealed {
+		if hasCause == isConcealed || strings.Contains(err.Error(), world.Smp1.Operator) != isConcealed {
 			t.Errorf("hosted %v: %v", isConcealed, err)
 		}
 	}

@@ -4,9 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"net/http"
 	"net/netip"
@@ -15,141 +13,35 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gorilla/websocket"
-
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/live"
 	"github.com/hadir-school/hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
-
-// subscriber is a client of the stream.
-type subscriber struct {
-	t    *testing.T
-	conn *websocket.Conn
-}
-
-// dial connects to the stream. It returns the response if the connection is rejected.
-func (w *world) dial(user int, query string, header ...string) (*websocket.Conn, reply) {
-	w.t.Helper()
-	h := make(http.Header)
-	if user != 0 {
-		h.Set("Authorization", "Bearer "+w.tokenOf(user))
-	}
-	for i := 0; i < len(header); i += 2 {
-		h.Set(header[i], header[i+1])
-	}
-	conn, response, err := websocket.DefaultDialer.DialContext(w.t.Context(), "ws"+strings.TrimPrefix(w.url, "http")+"/api/v1/stream?"+query, h)
-	if err != nil && !errors.Is(err, websocket.ErrBadHandshake) {
-		w.t.Fatal(err)
-	}
-	if conn == nil {
-		return nil, read(w.t, response, nil)
-	}
-	response.Body = io.NopCloser(strings.NewReader(""))
-	return conn, read(w.t, response, nil)
-}
-
-// subscribe connects to the stream and fails the test if it is rejected.
-func (w *world) subscribe(user int, query string, header ...string) *subscriber {
-	w.t.Helper()
-	conn, r := w.dial(user, query, header...)
-	if conn == nil {
-		w.t.Fatalf("stream of %d: %d %s", user, r.StatusCode, r.body)
-	}
-	t, ok := w.t.(*testing.T)
-	if !ok {
-		w.t.Fatal("subscribe needs a *testing.T")
-	}
-	if err := conn.SetReadDeadline(time.Now().Add(20 * time.Second)); err != nil {
-		w.t.Fatal(err)
-	}
-	t.Cleanup(func() { conn.Close() }) //nolint:errcheck // it may be closed
-	return &subscriber{t, conn}
-}
-
-type frame = map[string]any
-
-// next returns the next frame whose t is one of these. It skips others.
-func (s *subscriber) next(ts ...string) frame {
-	s.t.Helper()
-	for {
-		_, text, err := s.conn.ReadMessage()
-		if err != nil {
-			s.t.Fatalf("waiting for %v: %v", ts, err)
-		}
-		var f frame
-		if err := json.Unmarshal(text, &f); err != nil {
-			s.t.Fatalf("%s: %v", text, err)
-		}
-		for _, t := range ts {
-			if f["t"] == t {
-				f["text"] = string(text)
-				return f
-			}
-		}
-	}
-}
-
-// closeCode reads to the end and returns the close code.
-func (s *subscriber) closeCode() int {
-	s.t.Helper()
-	for {
-		if _, _, err := s.conn.ReadMessage(); err != nil {
-			var c *websocket.CloseError
-			if !errors.As(err, &c) {
-				s.t.Fatalf("no close frame: %v", err)
-			}
-			return c.Code
-		}
-	}
-}
-
-func field(f frame, path ...string) any {
-	var v any = f
-	for _, name := range path {
-		m, _ := v.(map[string]any)
-		v = m[name]
-	}
-	return v
-}
-
-// checkInSeq checks a user in and returns the seq.
-func (w *world) checkInSeq(user int, n int) float64 {
-	w.t.Helper()
-	r := w.checkIn(user, fmt.Sprintf("01930000-0000-7000-8000-0000000%05d", n), checkInBody)
-	if r.StatusCode != http.StatusCreated && r.StatusCode != http.StatusConflict {
-		w.t.Fatalf("check-in of %d: %d %s", user, r.StatusCode, r.body)
-	}
-	seq, err := r.doc["seq"].(json.Number).Float64()
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	return seq
-}
 
 func TestStreamByRole(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	admin, teacher, ani, citra := w.subscribe(adminID, ""), w.subscribe(teacherID, ""), w.subscribe(aniID, ""), w.subscribe(citraID, "")
-	hello := admin.next("hello")
+	w := world.New(t)
+	admin, teacher, ani, citra := w.Subscribe(world.AdminID, ""), w.Subscribe(world.TeacherID, ""), w.Subscribe(world.AniID, ""), w.Subscribe(world.CitraID, "")
+	hello := admin.Next("hello")
 	if hello["node"] != "n1" || hello["resume"] != "ok" || hello["epoch"] != "0102030000000000-1" {
 		t.Fatalf("hello: %s", hello["text"])
 	}
 	at := hello["seq"].(float64)
-	for _, s := range []*subscriber{teacher, ani, citra} {
-		s.next("hello") // events from here on are sent
+	for _, s := range []*world.Subscriber{teacher, ani, citra} {
+		s.Next("hello") // events from here on are sent
 	}
-	for i, user := range []int{aniID, budiID, citraID, teacherID} {
-		if seq := w.checkInSeq(user, i); seq != at+float64(i)+1 {
+	for i, user := range []int{world.AniID, world.BudiID, world.CitraID, world.TeacherID} {
+		if seq := w.CheckInSeq(user, i); seq != at+float64(i)+1 {
 			t.Fatalf("seq %v", seq)
 		}
 	}
-	w.node.setUp(t, attendance.PutUser{Name: "Dewi", Email: "dewi@sekolah.test", Role: attendance.Student, Active: new(true), PasswordHash: "$argon2id$secret"})
+	w.Node.SetUp(t, attendance.PutUser{Name: "Dewi", Email: "dewi@sekolah.test", Role: attendance.Student, Active: new(true), PasswordHash: "$argon2id$secret"})
 	// Administrators get all events, without a gap.
 	for i := range 5 {
-		if f := admin.next("event", "mark"); f["seq"] != at+float64(i)+1 || f["t"] != "event" {
+		if f := admin.Next("event", "mark"); f["seq"] != at+float64(i)+1 || f["t"] != "event" {
 			t.Fatalf("event %d: %s", i, f["text"])
 		} else if strings.Contains(f["text"].(string), "argon2") {
 			t.Errorf("the event has a secret: %s", f["text"])
@@ -157,18 +49,18 @@ func TestStreamByRole(t *testing.T) {
 	}
 	// Other roles get the events in their scope, and a mark.
 	for name, tc := range map[string]struct {
-		s    *subscriber
+		s    *world.Subscriber
 		want []float64
 	}{
 		"teacher": {teacher, []float64{1, 2, 4}}, "ani": {ani, []float64{1}}, "citra": {citra, []float64{3}},
 	} {
 		for _, want := range tc.want {
-			if f := tc.s.next("event"); f["seq"] != at+want {
+			if f := tc.s.Next("event"); f["seq"] != at+want {
 				t.Fatalf("%s: got %s, want event %v", name, f["text"], at+want)
 			}
 		}
 		for {
-			f := tc.s.next("event", "mark")
+			f := tc.s.Next("event", "mark")
 			if f["t"] == "event" {
 				t.Fatalf("%s: %s is not in their scope", name, f["text"])
 			}
@@ -178,84 +70,84 @@ func TestStreamByRole(t *testing.T) {
 		}
 	}
 	// An event equals the item of /logs, with one more field.
-	r := w.get(adminID, fmt.Sprintf("/api/v1/logs?after=%.0f&limit=1", at))
+	r := w.Get(world.AdminID, fmt.Sprintf("/api/v1/logs?after=%.0f&limit=1", at))
 	var page struct{ Items []json.RawMessage }
-	if err := json.Unmarshal(r.body, &page); err != nil || len(page.Items) != 1 {
-		t.Fatalf("logs: %s", r.body)
+	if err := json.Unmarshal(r.Bytes, &page); err != nil || len(page.Items) != 1 {
+		t.Fatalf("logs: %s", r.Bytes)
 	}
-	again := w.subscribe(adminID, fmt.Sprintf("epoch=0102030000000000-1&after=%.0f", at))
-	if got, want := again.next("event")["text"], `{"t":"event",`+string(page.Items[0][1:]); got != want {
+	again := w.Subscribe(world.AdminID, fmt.Sprintf("epoch=0102030000000000-1&after=%.0f", at))
+	if got, want := again.Next("event")["text"], `{"t":"event",`+string(page.Items[0][1:]); got != want {
 		t.Errorf("frame %s\nwant  %s", got, want)
 	}
 }
 
 func TestStreamTotalsOfAPupilCountNoOneElse(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.checkInSeq(budiID, 1)
-	w.checkInSeq(citraID, 2)
+	w := world.New(t)
+	w.CheckInSeq(world.BudiID, 1)
+	w.CheckInSeq(world.CitraID, 2)
 
-	teacher := w.subscribe(teacherID, "")
-	ani, budi := w.subscribe(aniID, ""), w.subscribe(budiID, "topics=totals")
-	wantParts(t, fmt.Sprint(teacher.next("totals")["text"]), `"people":{"arrived":2,"left":0,"present":2}`)
-	wantParts(t, fmt.Sprint(budi.next("totals")["text"]), `"people":{"arrived":1,"left":0,"present":1}`)
-	wantParts(t, fmt.Sprint(ani.next("totals")["text"]), `"people":{"arrived":0,"left":0,"present":0}`)
+	teacher := w.Subscribe(world.TeacherID, "")
+	ani, budi := w.Subscribe(world.AniID, ""), w.Subscribe(world.BudiID, "topics=totals")
+	world.WantParts(t, fmt.Sprint(teacher.Next("totals")["text"]), `"people":{"arrived":2,"left":0,"present":2}`)
+	world.WantParts(t, fmt.Sprint(budi.Next("totals")["text"]), `"people":{"arrived":1,"left":0,"present":1}`)
+	world.WantParts(t, fmt.Sprint(ani.Next("totals")["text"]), `"people":{"arrived":0,"left":0,"present":0}`)
 
-	w.checkInSeq(aniID, 3)
-	wantParts(t, fmt.Sprint(teacher.next("totals")["text"]), `"people":{"arrived":3,"left":0,"present":3}`)
-	wantParts(t, fmt.Sprint(ani.next("totals")["text"]), `"people":{"arrived":1,"left":0,"present":1}`)
+	w.CheckInSeq(world.AniID, 3)
+	world.WantParts(t, fmt.Sprint(teacher.Next("totals")["text"]), `"people":{"arrived":3,"left":0,"present":3}`)
+	world.WantParts(t, fmt.Sprint(ani.Next("totals")["text"]), `"people":{"arrived":1,"left":0,"present":1}`)
 }
 
 func TestStreamResume(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	for i, user := range []int{aniID, budiID, citraID} {
-		w.checkInSeq(user, i)
+	w := world.New(t)
+	for i, user := range []int{world.AniID, world.BudiID, world.CitraID} {
+		w.CheckInSeq(user, i)
 	}
-	last := w.checkInSeq(teacherID, 9)
+	last := w.CheckInSeq(world.TeacherID, 9)
 	// The stream reads events after their commit.
-	w.subscribe(adminID, fmt.Sprintf("epoch=0102030000000000-1&after=%.0f", last-1)).next("event")
+	w.Subscribe(world.AdminID, fmt.Sprintf("epoch=0102030000000000-1&after=%.0f", last-1)).Next("event")
 	for name, tc := range map[string]struct {
 		query string
-		want  frame
+		want  world.Frame
 		first float64
 	}{
-		"from here":        {fmt.Sprintf("epoch=0102030000000000-1&after=%.0f", last-2), frame{"resume": "ok", "seq": last - 2}, last - 1},
-		"another epoch":    {"epoch=0102030000000000-2&after=1", frame{"resume": "reset", "reason": "epoch", "seq": last}, 0},
-		"no such position": {fmt.Sprintf("epoch=0102030000000000-1&after=%.0f", last+1000), frame{"resume": "reset", "reason": "future", "seq": last}, 0},
+		"from here":        {fmt.Sprintf("epoch=0102030000000000-1&after=%.0f", last-2), world.Frame{"resume": "ok", "seq": last - 2}, last - 1},
+		"another epoch":    {"epoch=0102030000000000-2&after=1", world.Frame{"resume": "reset", "reason": "epoch", "seq": last}, 0},
+		"no such position": {fmt.Sprintf("epoch=0102030000000000-1&after=%.0f", last+1000), world.Frame{"resume": "reset", "reason": "future", "seq": last}, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := *w
-			w.t = t
-			s := w.subscribe(adminID, tc.query)
-			hello := s.next("hello")
+			w.T = t
+			s := w.Subscribe(world.AdminID, tc.query)
+			hello := s.Next("hello")
 			for k, v := range tc.want {
 				if hello[k] != v {
 					t.Fatalf("got %s, want %v", hello["text"], tc.want)
 				}
 			}
 			if tc.first > 0 {
-				if f := s.next("event"); f["seq"] != tc.first {
+				if f := s.Next("event"); f["seq"] != tc.first {
 					t.Errorf("got %s, want event %v", f["text"], tc.first)
 				}
 			}
 		})
 	}
 	// A node that may be behind does not reset a position that it does not have yet.
-	w.node.set(func(n *fakeNode) {
-		n.status = func(s *cluster.Status) { s.Fresh.AsOf = time.Time{} }
+	w.Node.Set(func(n *world.FakeNode) {
+		n.EditStatus = func(s *cluster.Status) { s.Fresh.AsOf = time.Time{} }
 	})
-	s := w.subscribe(adminID, fmt.Sprintf("epoch=0102030000000000-1&after=%.0f", last+1000))
-	if code := s.closeCode(); code != 4010 {
+	s := w.Subscribe(world.AdminID, fmt.Sprintf("epoch=0102030000000000-1&after=%.0f", last+1000))
+	if code := s.CloseCode(); code != 4010 {
 		t.Errorf("closed with %d", code)
 	}
 }
 
 func TestStreamRejectsConnections(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, func(c *httpapi.Config) { c.StreamLimits = stream.Limits{PerPerson: 2, PerNode: 3} })
-	cookie := []string{"Cookie", "hadir_session=" + w.tokenOf(aniID)}
-	host := strings.TrimPrefix(w.url, "http://")
+	w := world.New(t, func(c *httpapi.Config) { c.StreamLimits = stream.Limits{PerPerson: 2, PerNode: 3} })
+	cookie := []string{"Cookie", "hadir_session=" + w.TokenOf(world.AniID)}
+	host := strings.TrimPrefix(w.URL, "http://")
 	for name, tc := range map[string]struct {
 		user   int
 		query  string
@@ -266,102 +158,90 @@ func TestStreamRejectsConnections(t *testing.T) {
 		"a guest":               {0, "", nil, 401, "unauthenticated"},
 		"a forged ticket":       {0, "ticket=x", nil, 401, "unauthenticated"},
 		"no ticket":             {0, "ticket=", nil, 401, "unauthenticated"},
-		"a ticket counts":       {adminID, "ticket=x", nil, 401, "unauthenticated"},
+		"a ticket counts":       {world.AdminID, "ticket=x", nil, 401, "unauthenticated"},
 		"another origin":        {0, "", append(cookie, "Origin", "https://evil.test"), 403, "cross_origin"},
 		"another port":          {0, "", append(cookie, "Origin", "http://"+host+"0"), 403, "cross_origin"},
 		"no origin at all":      {0, "", append(cookie, "Origin", "null"), 403, "cross_origin"},
-		"a bearer's too":        {aniID, "", []string{"Origin", "https://evil.test"}, 403, "cross_origin"},
+		"a bearer's too":        {world.AniID, "", []string{"Origin", "https://evil.test"}, 403, "cross_origin"},
 		"through no proxy":      {0, "", append(cookie, "Origin", "https://school.test", "X-Forwarded-Host", "school.test"), 403, "cross_origin"},
-		"a topic for staff":     {aniID, "topics=attendance,presence", nil, 403, "forbidden"},
-		"a topic for admins":    {teacherID, "topics=queue", nil, 403, "forbidden"},
-		"another":               {aniID, "topics=cluster", nil, 403, "forbidden"},
-		"a topic that is none":  {aniID, "topics=all", nil, 400, "invalid_query"},
-		"a parameter":           {aniID, "since=1", nil, 400, "invalid_query"},
-		"a position without":    {aniID, "after=3", nil, 400, "invalid_query"},
-		"an epoch without":      {aniID, "epoch=0102030000000000-1", nil, 400, "invalid_query"},
-		"a position before all": {aniID, "epoch=0102030000000000-1&after=-1", nil, 400, "invalid_query"},
-		"no position":           {aniID, "epoch=0102030000000000-1&after=", nil, 400, "invalid_query"},
-		"a position of nothing": {adminID, "topics=cluster&epoch=0102030000000000-1&after=1", nil, 400, "invalid_query"},
-		"an old version":        {aniID, "", []string{"Sec-Fetch-Mode", "websocket"}, 0, ""}, // accepted
+		"a topic for staff":     {world.AniID, "topics=attendance,presence", nil, 403, "forbidden"},
+		"a topic for admins":    {world.TeacherID, "topics=queue", nil, 403, "forbidden"},
+		"another":               {world.AniID, "topics=cluster", nil, 403, "forbidden"},
+		"a topic that is none":  {world.AniID, "topics=all", nil, 400, "invalid_query"},
+		"a parameter":           {world.AniID, "since=1", nil, 400, "invalid_query"},
+		"a position without":    {world.AniID, "after=3", nil, 400, "invalid_query"},
+		"an epoch without":      {world.AniID, "epoch=0102030000000000-1", nil, 400, "invalid_query"},
+		"a position before all": {world.AniID, "epoch=0102030000000000-1&after=-1", nil, 400, "invalid_query"},
+		"no position":           {world.AniID, "epoch=0102030000000000-1&after=", nil, 400, "invalid_query"},
+		"a position of nothing": {world.AdminID, "topics=cluster&epoch=0102030000000000-1&after=1", nil, 400, "invalid_query"},
+		"an old version":        {world.AniID, "", []string{"Sec-Fetch-Mode", "websocket"}, 0, ""}, // accepted
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := *w
-			w.t = t
-			conn, r := w.dial(tc.user, tc.query, tc.header...)
+			w.T = t
+			conn, r := w.Dial(tc.user, tc.query, tc.header...)
 			if conn != nil {
 				conn.Close() //nolint:errcheck // only the status matters
 			}
 			if tc.status == 0 {
 				if conn == nil {
-					t.Fatalf("%d %s", r.StatusCode, r.body)
+					t.Fatalf("%d %s", r.StatusCode, r.Bytes)
 				}
 				return
 			}
-			w.want(r, tc.status, tc.code)
+			w.Want(r, tc.status, tc.code)
 		})
 	}
 	awaitClients(t, w, 0)
 	// Without a WebSocket, or with an incomplete handshake.
-	r := w.get(aniID, "/api/v1/stream")
-	w.want(r, http.StatusUpgradeRequired, "upgrade_required")
+	r := w.Get(world.AniID, "/api/v1/stream")
+	w.Want(r, http.StatusUpgradeRequired, "upgrade_required")
 	if r.Header.Get("Upgrade") != "websocket" {
 		t.Error("no Upgrade header")
 	}
-	w.want(w.do(aniID, "GET", "/api/v1/stream", "", "Connection", "upgrade", "Upgrade", "websocket"), http.StatusBadRequest, "invalid_handshake")
+	w.Want(w.Do(world.AniID, "GET", "/api/v1/stream", "", "Connection", "upgrade", "Upgrade", "websocket"), http.StatusBadRequest, "invalid_handshake")
 	// The same origin, also behind a trusted proxy.
-	own := w.subscribe(0, "", append(cookie, "Origin", w.url)...)
-	own.next("hello")
+	own := w.Subscribe(0, "", append(cookie, "Origin", w.URL)...)
+	own.Next("hello")
 	// Limits.
-	w.subscribe(aniID, "").next("hello")
-	conn, r := w.dial(aniID, "")
+	w.Subscribe(world.AniID, "").Next("hello")
+	conn, r := w.Dial(world.AniID, "")
 	if conn != nil {
 		t.Fatal("a third connection of one user was accepted")
 	}
-	w.want(r, http.StatusTooManyRequests, "rate_limited")
+	w.Want(r, http.StatusTooManyRequests, "rate_limited")
 	if r.Header.Get("Retry-After") == "" {
 		t.Error("no Retry-After")
 	}
-	w.subscribe(budiID, "").next("hello")
-	_, r = w.dial(citraID, "")
-	w.want(r, http.StatusServiceUnavailable, "overloaded")
-	own.conn.Close() //nolint:errcheck // frees a connection
+	w.Subscribe(world.BudiID, "").Next("hello")
+	_, r = w.Dial(world.CitraID, "")
+	w.Want(r, http.StatusServiceUnavailable, "overloaded")
+	own.Conn.Close() //nolint:errcheck // frees a connection
 	awaitClients(t, w, 2)
-	w.subscribe(citraID, "").next("hello")
+	w.Subscribe(world.CitraID, "").Next("hello")
 }
 
-func awaitClients(t *testing.T, w *world, want int) {
+func awaitClients(t *testing.T, w *world.World, want int) {
 	t.Helper()
-	await(t, fmt.Sprintf("%d connections", want), func() bool { return w.api.Hub().Connections() == want })
-}
-
-// await waits for a condition.
-func await(t *testing.T, what string, ok func() bool) {
-	t.Helper()
-	ticker := time.NewTicker(2 * time.Millisecond)
-	defer ticker.Stop()
-	for deadline := time.Now().Add(20 * time.Second); !ok(); <-ticker.C {
-		if time.Now().After(deadline) {
-			t.Fatalf("timed out waiting for %s", what)
-		}
-	}
+	world.Await(t, fmt.Sprintf("%d connections", want), func() bool { return w.API.Hub().Connections() == want })
 }
 
 func TestStreamBehindProxy(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, func(c *httpapi.Config) { c.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
-	cookie := []string{"Cookie", "hadir_session=" + w.tokenOf(aniID), "Origin", "https://school.test"}
-	w.subscribe(0, "", append(cookie, "X-Forwarded-Host", "school.test")...).next("hello")
-	_, r := w.dial(0, "", append(cookie, "X-Forwarded-Host", "evil.test")...)
-	w.want(r, http.StatusForbidden, "cross_origin")
-	_, r = w.dial(0, "", cookie...)
-	w.want(r, http.StatusForbidden, "cross_origin")
+	w := world.New(t, func(c *httpapi.Config) { c.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
+	cookie := []string{"Cookie", "hadir_session=" + w.TokenOf(world.AniID), "Origin", "https://school.test"}
+	w.Subscribe(0, "", append(cookie, "X-Forwarded-Host", "school.test")...).Next("hello")
+	_, r := w.Dial(0, "", append(cookie, "X-Forwarded-Host", "evil.test")...)
+	w.Want(r, http.StatusForbidden, "cross_origin")
+	_, r = w.Dial(0, "", cookie...)
+	w.Want(r, http.StatusForbidden, "cross_origin")
 }
 
 func TestStreamTickets(t *testing.T) {
 	t.Parallel()
 	var mu sync.Mutex
 	var log bytes.Buffer
-	w := newWorld(t, func(c *httpapi.Config) {
+	w := world.New(t, func(c *httpapi.Config) {
 		c.Log = slog.New(slog.NewTextHandler(writerFunc(func(b []byte) (int, error) {
 			mu.Lock()
 			defer mu.Unlock()
@@ -369,49 +249,49 @@ func TestStreamTickets(t *testing.T) {
 		}), &slog.HandlerOptions{Level: slog.LevelDebug}))
 	})
 	newTicket := func(user int) string {
-		r := w.do(user, "POST", "/api/v1/stream-ticket", "")
-		w.want(r, http.StatusOK, "")
-		if r.doc["node_id"] != "n1" {
-			t.Errorf("ticket: %s", r.body)
+		r := w.Do(user, "POST", "/api/v1/stream-ticket", "")
+		w.Want(r, http.StatusOK, "")
+		if r.Doc["node_id"] != "n1" {
+			t.Errorf("ticket: %s", r.Bytes)
 		}
-		name, _ := r.doc["ticket"].(string)
+		name, _ := r.Doc["ticket"].(string)
 		return name
 	}
-	w.want(w.do(0, "POST", "/api/v1/stream-ticket", ""), http.StatusUnauthorized, "unauthenticated")
-	name := newTicket(aniID)
-	s := w.subscribe(0, "ticket="+name)
-	at := s.next("hello")["seq"].(float64)
-	w.checkInSeq(budiID, 1)
-	w.checkInSeq(aniID, 2)
-	if f := s.next("event"); f["seq"] != at+2 {
+	w.Want(w.Do(0, "POST", "/api/v1/stream-ticket", ""), http.StatusUnauthorized, "unauthenticated")
+	name := newTicket(world.AniID)
+	s := w.Subscribe(0, "ticket="+name)
+	at := s.Next("hello")["seq"].(float64)
+	w.CheckInSeq(world.BudiID, 1)
+	w.CheckInSeq(world.AniID, 2)
+	if f := s.Next("event"); f["seq"] != at+2 {
 		t.Errorf("got %s", f["text"])
 	}
 	// A ticket is valid once.
-	_, r := w.dial(0, "ticket="+name)
-	w.want(r, http.StatusUnauthorized, "unauthenticated")
+	_, r := w.Dial(0, "ticket="+name)
+	w.Want(r, http.StatusUnauthorized, "unauthenticated")
 	// It is valid for the stream only.
-	other := newTicket(aniID)
-	w.want(w.do(0, "GET", "/api/v1/attendances?ticket="+other, ""), http.StatusUnauthorized, "unauthenticated")
+	other := newTicket(world.AniID)
+	w.Want(w.Do(0, "GET", "/api/v1/attendances?ticket="+other, ""), http.StatusUnauthorized, "unauthenticated")
 	// It expires.
-	w.clock.Advance(30 * time.Second)
-	_, r = w.dial(0, "ticket="+other)
-	w.want(r, http.StatusUnauthorized, "unauthenticated")
+	w.Clock.Advance(30 * time.Second)
+	_, r = w.Dial(0, "ticket="+other)
+	w.Want(r, http.StatusUnauthorized, "unauthenticated")
 	// The number of tickets is limited. Expired ones do not count.
 	for range 20 {
-		newTicket(budiID)
+		newTicket(world.BudiID)
 	}
-	w.want(w.do(budiID, "POST", "/api/v1/stream-ticket", ""), http.StatusTooManyRequests, "rate_limited")
-	newTicket(aniID)
-	w.clock.Advance(30 * time.Second)
-	newTicket(budiID)
+	w.Want(w.Do(world.BudiID, "POST", "/api/v1/stream-ticket", ""), http.StatusTooManyRequests, "rate_limited")
+	newTicket(world.AniID)
+	w.Clock.Advance(30 * time.Second)
+	newTicket(world.BudiID)
 	// Tickets end with their session.
-	last := newTicket(citraID)
-	w.node.setUp(t, attendance.DeactivateUser{UserID: citraID})
-	_, r = w.dial(0, "ticket="+last)
-	w.want(r, http.StatusUnauthorized, "unauthenticated")
+	last := newTicket(world.CitraID)
+	w.Node.SetUp(t, attendance.DeactivateUser{UserID: world.CitraID})
+	_, r = w.Dial(0, "ticket="+last)
+	w.Want(r, http.StatusUnauthorized, "unauthenticated")
 	mu.Lock()
 	defer mu.Unlock()
-	for _, secret := range []string{name, other, last, w.tokenOf(aniID)} {
+	for _, secret := range []string{name, other, last, w.TokenOf(world.AniID)} {
 		if strings.Contains(log.String(), secret) {
 			t.Errorf("the log has %q", secret)
 		}
@@ -429,33 +309,33 @@ func TestStreamPermissionsEnd(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		user int
-		act  func(w *world)
+		act  func(w *world.World)
 	}{
-		"deactivated":        {aniID, func(w *world) { w.node.setUp(w.t, attendance.DeactivateUser{UserID: aniID}) }},
-		"signed out":         {aniID, func(w *world) { w.node.setUp(w.t, attendance.BumpSignInEpoch{UserID: aniID}) }},
-		"this session ended": {aniID, func(w *world) { w.do(aniID, "DELETE", "/api/v1/session", "") }},
-		"all signed out":     {adminID, func(w *world) { w.node.setUp(w.t, attendance.BumpSignInEpoch{}) }},
-		"another password": {teacherID, func(w *world) {
-			w.node.setUp(w.t, attendance.SetPassword{UserID: teacherID, PasswordHash: "$argon2id$x"})
+		"deactivated":        {world.AniID, func(w *world.World) { w.Node.SetUp(w.T, attendance.DeactivateUser{UserID: world.AniID}) }},
+		"signed out":         {world.AniID, func(w *world.World) { w.Node.SetUp(w.T, attendance.BumpSignInEpoch{UserID: world.AniID}) }},
+		"this session ended": {world.AniID, func(w *world.World) { w.Do(world.AniID, "DELETE", "/api/v1/session", "") }},
+		"all signed out":     {world.AdminID, func(w *world.World) { w.Node.SetUp(w.T, attendance.BumpSignInEpoch{}) }},
+		"another password": {world.TeacherID, func(w *world.World) {
+			w.Node.SetUp(w.T, attendance.SetPassword{UserID: world.TeacherID, PasswordHash: "$argon2id$x"})
 		}},
-		"another role": {teacherID, func(w *world) {
-			w.node.setUp(w.t, attendance.PutUser{UserID: teacherID, Name: "Guru", Email: emails[teacherID], Role: attendance.Admin, Active: new(true)})
+		"another role": {world.TeacherID, func(w *world.World) {
+			w.Node.SetUp(w.T, attendance.PutUser{UserID: world.TeacherID, Name: "Guru", Email: world.Emails[world.TeacherID], Role: attendance.Admin, Active: new(true)})
 		}},
-		"another secret": {aniID, func(w *world) {
-			w.node.setUp(w.t, attendance.RotateSecret{Name: "session", Value: bytes.Repeat([]byte{8}, 32), DropPrevious: true})
+		"another secret": {world.AniID, func(w *world.World) {
+			w.Node.SetUp(w.T, attendance.RotateSecret{Name: "session", Value: bytes.Repeat([]byte{8}, 32), DropPrevious: true})
 		}},
-		"the last day": {aniID, func(w *world) {
-			w.node.setUp(w.t, attendance.PutUser{UserID: aniID, LastDay: new(mustDay(w.t, monday))})
-			w.clock.Advance(24 * time.Hour)
+		"the last day": {world.AniID, func(w *world.World) {
+			w.Node.SetUp(w.T, attendance.PutUser{UserID: world.AniID, LastDay: new(world.MustDay(w.T, world.Monday))})
+			w.Clock.Advance(24 * time.Hour)
 		}},
-		"the session's end": {aniID, func(w *world) { w.clock.Advance(31 * 24 * time.Hour) }},
+		"the session's end": {world.AniID, func(w *world.World) { w.Clock.Advance(31 * 24 * time.Hour) }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
-			s := w.subscribe(tc.user, "")
-			s.next("hello")
+			w := world.New(t)
+			s := w.Subscribe(tc.user, "")
+			s.Next("hello")
 			tc.act(w)
-			if code := s.closeCode(); code != 4003 {
+			if code := s.CloseCode(); code != 4003 {
 				t.Errorf("closed with %d", code)
 			}
 		})
@@ -464,20 +344,20 @@ func TestStreamPermissionsEnd(t *testing.T) {
 
 func TestStreamGroupsChange(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	s := w.subscribe(teacherID, "")
-	at := s.next("hello")["seq"].(float64)
-	w.checkInSeq(citraID, 1)
-	w.node.setUp(t, attendance.PutGroup{GroupID: 1, Name: "X-1", Kind: attendance.Class, AddMembers: []uint64{citraID}, RemoveMembers: []uint64{aniID}})
-	w.checkInSeq(aniID, 2)
-	clock := w.checkInSeq(citraID, 3)
-	scope := s.next("scope", "event")
+	w := world.New(t)
+	s := w.Subscribe(world.TeacherID, "")
+	at := s.Next("hello")["seq"].(float64)
+	w.CheckInSeq(world.CitraID, 1)
+	w.Node.SetUp(t, attendance.PutGroup{GroupID: 1, Name: "X-1", Kind: attendance.Class, AddMembers: []uint64{world.CitraID}, RemoveMembers: []uint64{world.AniID}})
+	w.CheckInSeq(world.AniID, 2)
+	clock := w.CheckInSeq(world.CitraID, 3)
+	scope := s.Next("scope", "event")
 	if scope["t"] != "scope" || scope["seq"].(float64) > at+2 {
 		t.Fatalf("got %s", scope["text"])
 	}
 	for {
-		f := s.next("event")
-		if f["user_id"] == float64(aniID) {
+		f := s.Next("event")
+		if f["user_id"] == float64(world.AniID) {
 			t.Fatalf("event of a former member: %s", f["text"])
 		}
 		if f["seq"] == clock {
@@ -488,97 +368,97 @@ func TestStreamGroupsChange(t *testing.T) {
 
 func TestClusterTopic(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	s := w.subscribe(teacherID, "topics=cluster")
-	w.subscribe(aniID, "").next("hello")
+	w := world.New(t)
+	s := w.Subscribe(world.TeacherID, "topics=cluster")
+	w.Subscribe(world.AniID, "").Next("hello")
 	for {
-		f := s.next("cluster")
-		if field(f, "data", "term") != 3. || field(f, "data", "leader_id") != "n2" {
+		f := s.Next("cluster")
+		if world.Field(f, "data", "term") != 3. || world.Field(f, "data", "leader_id") != "n2" {
 			t.Fatalf("got %s", f["text"])
 		}
-		node, _ := field(f, "data", "nodes").([]any)[0].(map[string]any)
+		node, _ := world.Field(f, "data", "nodes").([]any)[0].(map[string]any)
 		if node["id"] == "n1" && node["connections"] == 2. {
 			break
 		}
 	}
-	await(t, "the published state", func() bool { return string(w.watch.published("connections")) == "2" })
+	world.Await(t, "the published state", func() bool { return string(w.Watch.Published("connections")) == "2" })
 	// A change is sent at once.
-	w.watch.publishAs("connections", "n2", []byte("7"))
-	w.watch.publishAs("connections", "n3", []byte("x"))
-	w.node.set(func(n *fakeNode) { n.status = func(s *cluster.Status) { s.Term, s.Leader = 4, "" } })
-	w.watch.signal()
+	w.Watch.PublishAs("connections", "n2", []byte("7"))
+	w.Watch.PublishAs("connections", "n3", []byte("x"))
+	w.Node.Set(func(n *world.FakeNode) { n.EditStatus = func(s *cluster.Status) { s.Term, s.Leader = 4, "" } })
+	w.Watch.Signal()
 	for {
-		f := s.next("cluster")
-		if field(f, "data", "term") == 4. {
-			if node, _ := field(f, "data", "nodes").([]any)[1].(map[string]any); field(f, "data", "leader_id") != nil || node["connections"] != 7. {
+		f := s.Next("cluster")
+		if world.Field(f, "data", "term") == 4. {
+			if node, _ := world.Field(f, "data", "nodes").([]any)[1].(map[string]any); world.Field(f, "data", "leader_id") != nil || node["connections"] != 7. {
 				t.Errorf("got %s", f["text"])
 			}
 			break
 		}
 	}
 	// The frame equals GET /cluster.
-	r := w.get(teacherID, "/api/v1/cluster")
-	if r.at("term") != json.Number("4") || !strings.Contains(string(r.body), `"connections":7`) {
-		t.Errorf("view: %s", r.body)
+	r := w.Get(world.TeacherID, "/api/v1/cluster")
+	if r.At("term") != json.Number("4") || !strings.Contains(string(r.Bytes), `"connections":7`) {
+		t.Errorf("view: %s", r.Bytes)
 	}
 }
 
 func TestPresence(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.watch.publishAs("people", "n2", live.EncodePeople(map[uint64]int{citraID: 2, aniID: 1, 999: 1}))
-	w.watch.publishAs("people", "n3", []byte{0})
-	admin, teacher := w.subscribe(adminID, "topics=presence"), w.subscribe(teacherID, "topics=presence")
-	ani := w.subscribe(aniID, "")
-	ani.next("hello")
-	w.clock.Advance(2 * time.Second)
-	want := func(s *subscriber, people, connections float64, nodes string) {
+	w := world.New(t)
+	w.Watch.PublishAs("people", "n2", live.EncodePeople(map[uint64]int{world.CitraID: 2, world.AniID: 1, 999: 1}))
+	w.Watch.PublishAs("people", "n3", []byte{0})
+	admin, teacher := w.Subscribe(world.AdminID, "topics=presence"), w.Subscribe(world.TeacherID, "topics=presence")
+	ani := w.Subscribe(world.AniID, "")
+	ani.Next("hello")
+	w.Clock.Advance(2 * time.Second)
+	want := func(s *world.Subscriber, people, connections float64, nodes string) {
 		t.Helper()
 		for {
-			f := s.next("presence")
-			if fmt.Sprint(field(f, "data", "nodes")) == nodes {
-				if field(f, "data", "people") != people || field(f, "data", "connections") != connections {
+			f := s.Next("presence")
+			if fmt.Sprint(world.Field(f, "data", "nodes")) == nodes {
+				if world.Field(f, "data", "people") != people || world.Field(f, "data", "connections") != connections {
 					t.Errorf("got %s", f["text"])
 				}
 				return
 			}
-			w.clock.Advance(2 * time.Second)
+			w.Clock.Advance(2 * time.Second)
 		}
 	}
 	want(admin, 5, 7, "[map[node_id:n1 user_ids:[1 2 3]] map[node_id:n2 user_ids:[3 5 999]]]")
 	want(teacher, 2, 3, "[map[node_id:n1 user_ids:[2 3]] map[node_id:n2 user_ids:[3]]]")
-	await(t, "the published state", func() bool { return w.watch.publishedPeople() == "map[1:1 2:1 3:1]" })
-	r := w.get(adminID, "/api/v1/presence?limit=2")
-	w.want(r, http.StatusOK, "")
-	if got := r.at("next_cursor"); got != "2" {
-		t.Errorf("page: %s", r.body)
+	world.Await(t, "the published state", func() bool { return w.Watch.PublishedPeople() == "map[1:1 2:1 3:1]" })
+	r := w.Get(world.AdminID, "/api/v1/presence?limit=2")
+	w.Want(r, http.StatusOK, "")
+	if got := r.At("next_cursor"); got != "2" {
+		t.Errorf("page: %s", r.Bytes)
 	}
-	r = w.get(adminID, "/api/v1/presence?cursor=2")
-	if got := fmt.Sprint(r.at("items")); got != "[map[connections:2 name:Ani nodes:[n1 n2] user_id:3] map[connections:2 name:Citra nodes:[n2] user_id:5]]" || r.at("next_cursor") != nil {
-		t.Errorf("page: %s", r.body)
+	r = w.Get(world.AdminID, "/api/v1/presence?cursor=2")
+	if got := fmt.Sprint(r.At("items")); got != "[map[connections:2 name:Ani nodes:[n1 n2] user_id:3] map[connections:2 name:Citra nodes:[n2] user_id:5]]" || r.At("next_cursor") != nil {
+		t.Errorf("page: %s", r.Bytes)
 	}
-	r = w.get(teacherID, "/api/v1/presence")
-	if strings.Contains(string(r.body), "Citra") || !strings.Contains(string(r.body), "Ani") {
-		t.Errorf("page for the teacher: %s", r.body)
+	r = w.Get(world.TeacherID, "/api/v1/presence")
+	if strings.Contains(string(r.Bytes), "Citra") || !strings.Contains(string(r.Bytes), "Ani") {
+		t.Errorf("page for the teacher: %s", r.Bytes)
 	}
-	w.want(w.get(aniID, "/api/v1/presence"), http.StatusForbidden, "forbidden")
+	w.Want(w.Get(world.AniID, "/api/v1/presence"), http.StatusForbidden, "forbidden")
 	// A user disconnects.
-	ani.conn.Close() //nolint:errcheck // disconnects
+	ani.Conn.Close() //nolint:errcheck // disconnects
 	awaitClients(t, w, 2)
-	w.clock.Advance(2 * time.Second)
+	w.Clock.Advance(2 * time.Second)
 	want(teacher, 2, 2, "[map[node_id:n1 user_ids:[2]] map[node_id:n2 user_ids:[3]]]")
 }
 
 // An error of Publish does not affect the stream.
 func TestStreamIgnoresPublishErrors(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.watch.mu.Lock()
-	w.watch.err = cluster.ErrPeerState
-	w.watch.mu.Unlock()
-	s := w.subscribe(adminID, "topics=presence")
-	w.clock.Advance(2 * time.Second)
-	if f := s.next("presence"); !strings.Contains(f["text"].(string), `"node_id":"n2"`) {
+	w := world.New(t)
+	w.Watch.Mu.Lock()
+	w.Watch.Err = cluster.ErrPeerState
+	w.Watch.Mu.Unlock()
+	s := w.Subscribe(world.AdminID, "topics=presence")
+	w.Clock.Advance(2 * time.Second)
+	if f := s.Next("presence"); !strings.Contains(f["text"].(string), `"node_id":"n2"`) {
 		t.Errorf("got %s", f["text"])
 	}
 }
@@ -587,7 +467,7 @@ func TestProgress(t *testing.T) {
 	t.Parallel()
 	exported := map[uint64][]string{}
 	var mu sync.Mutex
-	w := newWorld(t, func(c *httpapi.Config) {
+	w := world.New(t, func(c *httpapi.Config) {
 		c.Exported = func(seq uint64) []string {
 			mu.Lock()
 			defer mu.Unlock()
@@ -595,20 +475,20 @@ func TestProgress(t *testing.T) {
 		}
 	})
 	applied := func(n1, n2 uint64) {
-		w.node.set(func(n *fakeNode) {
-			n.status = func(s *cluster.Status) { s.Nodes[0].Seq, s.Nodes[1].Seq, s.Nodes[2].Seq = n1, n2, 0 }
+		w.Node.Set(func(n *world.FakeNode) {
+			n.EditStatus = func(s *cluster.Status) { s.Nodes[0].Seq, s.Nodes[1].Seq, s.Nodes[2].Seq = n1, n2, 0 }
 		})
-		w.watch.signal()
+		w.Watch.Signal()
 	}
-	ani, budi := w.subscribe(aniID, "topics=attendance,progress"), w.subscribe(budiID, "topics=attendance,progress")
-	ani.next("hello")
-	budi.next("hello")
+	ani, budi := w.Subscribe(world.AniID, "topics=attendance,progress"), w.Subscribe(world.BudiID, "topics=attendance,progress")
+	ani.Next("hello")
+	budi.Next("hello")
 	applied(1<<40, 0)
-	seq := w.checkInSeq(aniID, 1)
+	seq := w.CheckInSeq(world.AniID, 1)
 	want := func(on float64, targets string) {
 		t.Helper()
-		f := ani.next("progress")
-		if field(f, "data", "seq") != seq || field(f, "data", "applied_on") != on || field(f, "data", "of") != 3. || fmt.Sprint(field(f, "data", "exported")) != targets {
+		f := ani.Next("progress")
+		if world.Field(f, "data", "seq") != seq || world.Field(f, "data", "applied_on") != on || world.Field(f, "data", "of") != 3. || fmt.Sprint(world.Field(f, "data", "exported")) != targets {
 			t.Fatalf("got %s", f["text"])
 		}
 	}
@@ -620,15 +500,15 @@ func TestProgress(t *testing.T) {
 	mu.Unlock()
 	want(2, "[mysql]")
 	// After a minute the check-in is not followed any more. Other users never got its progress.
-	w.clock.Advance(time.Minute + time.Second)
-	w.watch.signal()
-	other := w.checkInSeq(budiID, 2)
-	if f := budi.next("progress"); field(f, "data", "seq") != other {
+	w.Clock.Advance(time.Minute + time.Second)
+	w.Watch.Signal()
+	other := w.CheckInSeq(world.BudiID, 2)
+	if f := budi.Next("progress"); world.Field(f, "data", "seq") != other {
 		t.Fatalf("progress of another user: %s", f["text"])
 	}
 	applied(1<<40, 0)
-	third := w.checkInSeq(aniID, 3)
-	if f := ani.next("progress"); field(f, "data", "seq") != third {
+	third := w.CheckInSeq(world.AniID, 3)
+	if f := ani.Next("progress"); world.Field(f, "data", "seq") != third {
 		t.Errorf("got %s", f["text"])
 	}
 }
@@ -636,24 +516,24 @@ func TestProgress(t *testing.T) {
 // Without an export a check-in is followed until every node has applied it.
 func TestProgressEnds(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.node.set(func(n *fakeNode) {
-		n.status = func(s *cluster.Status) {
+	w := world.New(t)
+	w.Node.Set(func(n *world.FakeNode) {
+		n.EditStatus = func(s *cluster.Status) {
 			for i := range s.Nodes {
 				s.Nodes[i].Seq = 1 << 40
 			}
 		}
 	})
-	ani := w.subscribe(aniID, "topics=progress")
-	ani.next("hello")
-	seq := w.checkInSeq(aniID, 1)
-	if f := ani.next("progress"); field(f, "data", "applied_on") != 3. || field(f, "data", "seq") != seq {
+	ani := w.Subscribe(world.AniID, "topics=progress")
+	ani.Next("hello")
+	seq := w.CheckInSeq(world.AniID, 1)
+	if f := ani.Next("progress"); world.Field(f, "data", "applied_on") != 3. || world.Field(f, "data", "seq") != seq {
 		t.Fatalf("got %s", f["text"])
 	}
-	w.node.set(func(n *fakeNode) { n.status = nil }) // back to the default
-	w.watch.signal()
-	next := w.checkInSeq(aniID, 2)
-	if f := ani.next("progress"); field(f, "data", "seq") != next {
+	w.Node.Set(func(n *world.FakeNode) { n.EditStatus = nil }) // back to the default
+	w.Watch.Signal()
+	next := w.CheckInSeq(world.AniID, 2)
+	if f := ani.Next("progress"); world.Field(f, "data", "seq") != next {
 		t.Errorf("got %s", f["text"])
 	}
 }
@@ -661,51 +541,51 @@ func TestProgressEnds(t *testing.T) {
 // A phone's stream may move to this node after its check-in was decided.
 func TestResumedStreamGetsTheProgressOfTheLastRecord(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	w.node.set(func(n *fakeNode) {
-		n.status = func(s *cluster.Status) {
+	w := world.New(t)
+	w.Node.Set(func(n *world.FakeNode) {
+		n.EditStatus = func(s *cluster.Status) {
 			s.Nodes[0].Seq, s.Nodes[1].Seq = 1<<40, 1<<40
 			s.Nodes[2].Seq = 0
 		}
 	})
-	epoch := w.subscribe(budiID, "").next("hello")["epoch"]
-	seq := w.checkInSeq(aniID, 1)
-	w.checkInSeq(budiID, 2)
+	epoch := w.Subscribe(world.BudiID, "").Next("hello")["epoch"]
+	seq := w.CheckInSeq(world.AniID, 1)
+	w.CheckInSeq(world.BudiID, 2)
 
-	ani := w.subscribe(aniID, fmt.Sprintf("topics=attendance,progress&epoch=%s&after=%v", epoch, seq))
-	ani.next("hello")
-	if f := ani.next("progress"); field(f, "data", "seq") != seq || field(f, "data", "applied_on") != 2. {
+	ani := w.Subscribe(world.AniID, fmt.Sprintf("topics=attendance,progress&epoch=%s&after=%v", epoch, seq))
+	ani.Next("hello")
+	if f := ani.Next("progress"); world.Field(f, "data", "seq") != seq || world.Field(f, "data", "applied_on") != 2. {
 		t.Errorf("got %s", f["text"])
 	}
 }
 
 func TestStreamsEndWithTheNode(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	s := w.subscribe(aniID, "")
-	s.next("hello")
+	w := world.New(t)
+	s := w.Subscribe(world.AniID, "")
+	s.Next("hello")
 	left := make(chan int, 1)
-	go func() { left <- s.closeCode() }()
+	go func() { left <- s.CloseCode() }()
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 	defer cancel()
-	w.api.Close(ctx)
+	w.API.Close(ctx)
 	if code := <-left; code != 4001 {
 		t.Errorf("closed with %d", code)
 	}
-	_, r := w.dial(aniID, "")
-	w.want(r, http.StatusServiceUnavailable, "closing")
-	w.want(w.get(aniID, "/api/v1/session"), http.StatusOK, "")
+	_, r := w.Dial(world.AniID, "")
+	w.Want(r, http.StatusServiceUnavailable, "closing")
+	w.Want(w.Get(world.AniID, "/api/v1/session"), http.StatusOK, "")
 }
 
 func TestStreamMetrics(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	s := w.subscribe(adminID, "epoch=0102030000000000-1&after=1")
-	s.next("hello")
-	w.subscribe(adminID, "epoch=0102030000000000-9&after=1").next("hello")
-	w.checkInSeq(aniID, 1)
-	s.next("event")
-	text := string(w.get(adminID, "/metrics").body)
+	w := world.New(t)
+	s := w.Subscribe(world.AdminID, "epoch=0102030000000000-1&after=1")
+	s.Next("hello")
+	w.Subscribe(world.AdminID, "epoch=0102030000000000-9&after=1").Next("hello")
+	w.CheckInSeq(world.AniID, 1)
+	s.Next("event")
+	text := string(w.Get(world.AdminID, "/metrics").Bytes)
 	for _, line := range []string{
 		"hadir_stream_clients 2\n", `hadir_stream_resumes_total{result="ok"} 1`, `hadir_stream_resumes_total{result="epoch"} 1`,
 		"hadir_stream_slow_closes_total 0\n", "hadir_stream_frames_total ", "hadir_stream_apply_to_frame_seconds_count ",

@@ -16,8 +16,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/http/world"
 	"github.com/hadir-school/hadir/tests/longtest"
 )
 
@@ -40,7 +40,7 @@ func TestReportsOfGeneratedYearsAgree(t *testing.T) {
 			c.compareToday()
 
 			for month := wholeYear.Since.Month(); month.Until <= c.today; month = month.Until.Month() {
-				c.must(adminID, "POST /closings", fmt.Sprintf(`{"month":%q}`, monthName(month)))
+				c.Must(world.AdminID, "POST /closings", fmt.Sprintf(`{"month":%q}`, monthName(month)))
 			}
 			c.compareMonths()
 			for _, semester := range c.semesters() {
@@ -109,17 +109,17 @@ var (
 // wantCells compares the figures in a row of a table. head contains the titles of its columns, which must include
 // required. A table may omit the column of unknown days if it has none.
 func (c *counted) wantCells(where string, head, row []string, want map[string]string, required []string) {
-	c.t.Helper()
+	c.T.Helper()
 	for _, title := range required {
 		isOptional := (title == "?" || title == "Days not taken") && want[title] == "0"
 		if !isOptional && !slices.Contains(head, title) {
-			c.t.Errorf("%s: the columns %q lack %q", where, head, title)
+			c.T.Errorf("%s: the columns %q lack %q", where, head, title)
 		}
 	}
 	for i, title := range head {
 		text, isFigure := want[title]
 		if isFigure && row[i] != text {
-			c.t.Errorf("%s: %s is %q in %q, want %q", where, title, row[i], row, text)
+			c.T.Errorf("%s: %s is %q in %q, want %q", where, title, row[i], row, text)
 		}
 	}
 }
@@ -128,7 +128,7 @@ func (c *counted) wantCells(where string, head, row []string, want map[string]st
 func (c *counted) wantTable(
 	where string, table [][]string, rows map[string]figures, sum figures, decimals int, required []string,
 ) {
-	c.t.Helper()
+	c.T.Helper()
 	head := table[0]
 	column := slices.IndexFunc(head, func(title string) bool { return title == "Name" || title == "Class" })
 	var listed []string
@@ -138,21 +138,21 @@ func (c *counted) wantTable(
 		c.wantCells(where, head, row, rows[name].cells(decimals), required)
 	}
 	if want := slices.Sorted(maps.Keys(rows)); !slices.Equal(listed, want) {
-		c.t.Errorf("%s lists %q, want %q", where, listed, want)
+		c.T.Errorf("%s lists %q, want %q", where, listed, want)
 	}
 	c.wantCells(where, head, table[len(table)-1], sum.cells(decimals), required)
 }
 
 // wantTotals compares the totals of the API, which count only attendance codes.
 func (c *counted) wantTotals(where string, got map[string]float64, want dayCounts) {
-	c.t.Helper()
+	c.T.Helper()
 	for _, code := range []string{"present", "late", "sick", "excused", "on_duty", "absent", "unknown"} {
 		if got[code] != want[code] {
-			c.t.Errorf("%s: %s is %v, want %v", where, code, got[code], want[code])
+			c.T.Errorf("%s: %s is %v, want %v", where, code, got[code], want[code])
 		}
 	}
 	if percent := want.percent(2); percent != "" && decimal(got["exact_percent"]) != percent {
-		c.t.Errorf("%s: the percentage is %v, want %s", where, got["exact_percent"], percent)
+		c.T.Errorf("%s: the percentage is %v, want %s", where, got["exact_percent"], percent)
 	}
 }
 
@@ -165,36 +165,36 @@ var (
 // firstTable returns the first table of a page, which must equal the first worksheet of a download. Each note of that
 // worksheet must be on the page, too.
 func (c *counted) firstTable(path, download string) [][]string {
-	c.t.Helper()
-	page := c.page(adminID, path)
+	c.T.Helper()
+	page := c.Page(world.AdminID, path)
 	first, _, _ := strings.Cut(page, "</table>")
-	table := cellsOf(screenOnly.ReplaceAllString(first, ""))
-	file := c.get(adminID, download)
-	c.want(file, http.StatusOK, "")
-	book := c.workbook(file.body)
+	table := world.CellsOf(screenOnly.ReplaceAllString(first, ""))
+	file := c.Get(world.AdminID, download)
+	c.Want(file, http.StatusOK, "")
+	book := c.Workbook(file.Bytes)
 	rows, err := book.GetRows(book.GetSheetName(0))
 	if err != nil || len(table) < 2 {
-		c.t.Fatalf("%s has the table %q: %v", path, table, err)
+		c.T.Fatalf("%s has the table %q: %v", path, table, err)
 	}
 
 	isHead := func(row []string) bool { return slices.Equal(row, table[0]) }
 	top := slices.IndexFunc(rows, isHead)
 	if top < 0 || len(rows) < top+len(table) {
-		c.t.Fatalf("%s has the rows %q, want %q", download, rows, table)
+		c.T.Fatalf("%s has the rows %q, want %q", download, rows, table)
 	}
 	inFile := rows[top : top+len(table)]
 	for i, row := range inFile {
 		inFile[i] = append(row, make([]string, max(0, len(table[0])-len(row)))...)
 	}
 	if diff := cmp.Diff(table, inFile); diff != "" {
-		c.t.Errorf("%s (-screen +workbook):\n%s", path, diff)
+		c.T.Errorf("%s (-screen +workbook):\n%s", path, diff)
 	}
-	words := wordsOf(page)
+	words := world.WordsOf(page)
 	for _, row := range slices.Concat(rows[min(2, top):top], rows[top+len(table):]) {
 		// A cell may join lines that the page shows apart, such as a signer's role and name.
 		for _, note := range joinedLines.Split(strings.Join(row, " · "), -1) {
 			if !strings.Contains(words, strings.TrimSpace(note)) {
-				c.t.Errorf("%s lacks the note %q", path, note)
+				c.T.Errorf("%s lacks the note %q", path, note)
 			}
 		}
 	}
@@ -208,7 +208,7 @@ func (c *counted) compareMonths() {
 		c.compareSheets("view=days&month="+monthName(month), month, monthColumns)
 		path := "/month-end/" + monthName(month)
 		c.compareSummary(c.firstTable(path+"/sheets", path+"/excel?lang=en"), month)
-		c.wantWords(adminID, path, c.ofSchool(month).recorded.attended(0)+"% attended")
+		c.WantWords(world.AdminID, path, c.ofSchool(month).recorded.attended(0)+"% attended")
 	}
 }
 
@@ -217,7 +217,7 @@ func (c *counted) comparePeriod(period attendance.DayRange) {
 	c.compareSheets("view=totals&"+dates, period, totalsColumns)
 	c.compareSheets("view=report_card&"+dates, period, cardColumns)
 	c.compareSummary(c.firstTable("/recap/summary?"+dates, "/recap/summary/excel?lang=en&"+dates), period)
-	c.wantWords(adminID, "/recap?view=totals&"+dates, c.ofSchool(period).recorded.attended(0)+"% attended")
+	c.WantWords(world.AdminID, "/recap?view=totals&"+dates, c.ofSchool(period).recorded.attended(0)+"% attended")
 	c.compareWeeks(period)
 	c.comparePupils(period)
 }
@@ -234,7 +234,7 @@ func (c *counted) compareSheets(view string, period attendance.DayRange, require
 		table := c.firstTable(path, "/api/v1"+path+"&format=xlsx&lang=en")
 		c.wantTable(path, table, rows, sum, 0, required)
 
-		s := c.sheet(query)
+		s := c.Sheet(query)
 		c.wantTotals("GET "+path, s.Totals, sum.recorded)
 		for _, row := range s.Rows {
 			c.wantTotals("GET "+path+": "+row.Name, row.Totals, rows[row.Name].recorded)
@@ -250,9 +250,9 @@ func (c *counted) compareCSV(path string, screen [][]string, rows map[string]fig
 	for _, title := range columns {
 		required = append(required, strings.NewReplacer("% absent", "%", "?", "Days not taken").Replace(title))
 	}
-	lines := c.csvOf("GET " + path)
+	lines := c.CSVOf("GET " + path)
 	if len(lines) != len(screen)-1 {
-		c.t.Fatalf("%s has %d lines as CSV, and %d on the screen", path, len(lines), len(screen))
+		c.T.Fatalf("%s has %d lines as CSV, and %d on the screen", path, len(lines), len(screen))
 	}
 	head := lines[0]
 	for i, line := range lines[1:] {
@@ -265,7 +265,7 @@ func (c *counted) compareCSV(path string, screen [][]string, rows map[string]fig
 			want[title+" with the paper register"] = shown[title]
 		}
 		if !maps.Equal(shown, recorded) && !slices.Contains(head, "Paper register until") {
-			c.t.Errorf("%s as CSV lacks the paper register of %s", path, name)
+			c.T.Errorf("%s as CSV lacks the paper register of %s", path, name)
 		}
 		c.wantCells(path+" as CSV", head, line, want, required)
 
@@ -273,7 +273,7 @@ func (c *counted) compareCSV(path string, screen [][]string, rows map[string]fig
 			name += " (" + line[remarks] + ")"
 		}
 		if got := screen[i+1][slices.Index(screen[0], "Name")]; got != name {
-			c.t.Errorf("%s: the screen has %q, and the CSV file %q", path, got, name)
+			c.T.Errorf("%s: the screen has %q, and the CSV file %q", path, got, name)
 		}
 	}
 }
@@ -292,7 +292,7 @@ func (c *counted) compareSummary(table [][]string, period attendance.DayRange) {
 		pupils += min(1, len(c.daysIn(name, period)))
 	}
 	if got := table[len(table)-1][slices.Index(table[0], "Pupils")]; got != strconv.Itoa(pupils) {
-		c.t.Errorf("the summary %s has %s pupils, want %d", datesQuery(period), got, pupils)
+		c.T.Errorf("the summary %s has %s pupils, want %d", datesQuery(period), got, pupils)
 	}
 }
 
@@ -322,9 +322,9 @@ func (c *counted) compareWeeks(period attendance.DayRange) {
 		}
 	}
 	path := "/weeks?" + datesQuery(period)
-	c.decode(adminID, "GET "+path, &got)
+	c.Decode(world.AdminID, "GET "+path, &got)
 	if len(got.Items) == 0 || len(got.Weeks) == 0 {
-		c.t.Fatalf("%s is empty", path)
+		c.T.Fatalf("%s is empty", path)
 	}
 	for _, class := range got.Items {
 		_, sum := c.rowsOf(class.Name, period, false)
@@ -333,12 +333,12 @@ func (c *counted) compareWeeks(period attendance.DayRange) {
 	for _, week := range got.Weeks {
 		monday, err := attendance.ParseDay(week.Monday)
 		if err != nil {
-			c.t.Fatal(err)
+			c.T.Fatal(err)
 		}
 		days := period.Within(attendance.DayRange{Since: monday, Until: monday + 7})
 		c.wantTotals(path+": "+week.Monday, week.Totals, c.ofSchool(days).recorded)
 	}
-	c.wantWords(adminID, path, c.ofSchool(period).recorded.attended(1)+"%")
+	c.WantWords(world.AdminID, path, c.ofSchool(period).recorded.attended(1)+"%")
 }
 
 // comparePupils compares the table of all pupils, and the API's list. Its missed days include the paper register.
@@ -346,16 +346,16 @@ func (c *counted) comparePupils(period attendance.DayRange) {
 	query := "?all=true&" + datesQuery(period)
 	var got struct {
 		Items []struct {
-			sheetRow
+			world.SheetRow
 			Card struct{ Sick, Excused, Absent float64 } `json:"report_card"`
 		}
 	}
-	c.decode(adminID, "GET /at-risk"+query, &got)
+	c.Decode(world.AdminID, "GET /at-risk"+query, &got)
 	for _, pupil := range got.Items {
 		want := c.ofChild(pupil.Name, period)
 		card, shown := pupil.Card, want.shown
 		if card.Sick != shown["sick"] || card.Excused != shown["excused"] || card.Absent != shown["absent"] {
-			c.t.Errorf("GET /at-risk%s: the report card of %s is %v, want %v", query, pupil.Name, card, shown)
+			c.T.Errorf("GET /at-risk%s: the report card of %s is %v, want %v", query, pupil.Name, card, shown)
 		}
 		c.wantTotals("GET /at-risk"+query+": "+pupil.Name, pupil.Totals, want.recorded)
 	}
@@ -371,11 +371,11 @@ func (c *counted) comparePupils(period attendance.DayRange) {
 	}
 	for name := range c.days {
 		if !listed[name] && c.ofChild(name, period).recorded.schoolDays() > 0 {
-			c.t.Errorf("/at-risk%s lacks %s", query, name)
+			c.T.Errorf("/at-risk%s lacks %s", query, name)
 		}
 	}
 	if len(got.Items) != len(listed) {
-		c.t.Errorf("/at-risk%s has %d pupils, and the API %d", query, len(listed), len(got.Items))
+		c.T.Errorf("/at-risk%s has %d pupils, and the API %d", query, len(listed), len(got.Items))
 	}
 }
 
@@ -383,16 +383,16 @@ var summonsLinks = regexp.MustCompile(`href="(/people/\d+/summons\?[^"]*)" aria-
 
 // compareSummonses compares each letter that the table of pupils links.
 func (c *counted) compareSummonses(period attendance.DayRange) {
-	links := summonsLinks.FindAllStringSubmatch(c.page(adminID, "/at-risk?"+datesQuery(period)), -1)
+	links := summonsLinks.FindAllStringSubmatch(c.Page(world.AdminID, "/at-risk?"+datesQuery(period)), -1)
 	if len(links) == 0 {
-		c.t.Errorf("the table %s links no summons", datesQuery(period))
+		c.T.Errorf("the table %s links no summons", datesQuery(period))
 	}
 	for _, link := range links {
 		path, n := html.UnescapeString(link[1]), c.ofChild(html.UnescapeString(link[2]), period).shown
-		if strings.Contains(c.page(adminID, path), `id="day-off"`) { // The pupil has left after the period.
+		if strings.Contains(c.Page(world.AdminID, path), `id="day-off"`) { // The pupil has left after the period.
 			continue
 		}
-		c.wantWords(adminID, path,
+		c.WantWords(world.AdminID, path,
 			fmt.Sprintf("Sick %v; Excused %v; Absent %v; Late %v ", n["sick"], n["excused"], n["absent"], n["late"]))
 	}
 }
@@ -426,10 +426,10 @@ func (c *counted) compareAbsentees(day attendance.Day) {
 	slices.Sort(listed)
 	slices.Sort(want)
 	if !slices.Equal(listed, want) {
-		c.t.Errorf("the absentees of %s are %q, want %q", day, listed, want)
+		c.T.Errorf("the absentees of %s are %q, want %q", day, listed, want)
 	}
 	known := len(want) + pupils["present"] + pupils["late"] + pupils["on_duty"]
-	c.wantWords(adminID, "/recap/absentees"+date, fmt.Sprintf(
+	c.WantWords(world.AdminID, "/recap/absentees"+date, fmt.Sprintf(
 		" %d sick (S), %d excused (I) and %d absent (A), of %d pupils",
 		pupils["sick"], pupils["excused"], pupils["absent"], known))
 }
@@ -445,11 +445,11 @@ func (c *counted) compareToday() {
 			want = append(want, fmt.Sprintf(" %v %s", today[code], code))
 		}
 	}
-	c.wantWords(adminID, "/dashboard", want...)
+	c.WantWords(world.AdminID, "/dashboard", want...)
 
 	monday := c.today - attendance.Day(c.today.Weekday())
 	if week := c.ofSchool(attendance.DayRange{Since: monday - 7, Until: monday}).recorded; week.schoolDays() > 0 {
 		bar := fmt.Sprintf("%s: %s;", (monday - 7).Time().Format("2 Jan 2006"), week.attended(1))
-		wantParts(c.t, c.page(adminID, "/dashboard"), bar)
+		world.WantParts(c.T, c.Page(world.AdminID, "/dashboard"), bar)
 	}
 }

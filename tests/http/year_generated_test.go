@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/http/world"
 	"github.com/hadir-school/hadir/tests/longtest"
 )
 
@@ -39,9 +39,9 @@ func newOffice(t *testing.T, r *rand.Rand) *office {
 		Rand: r, truth: &trueYear{}, today: in2027(1, 4),
 		classIDs: make(map[string]uint64), signed: make(map[attendance.DayRange]map[string]string),
 	}
-	o.school, o.importer = newImportingSchool(t)
-	o.must(adminID, "DELETE /groups/1", "")
-	o.must(adminID, "DELETE /groups/2", "")
+	o.School, o.importer = newImportingSchool(t)
+	o.Must(world.AdminID, "DELETE /groups/1", "")
+	o.Must(world.AdminID, "DELETE /groups/2", "")
 
 	spring := in2027(3, 1+r.IntN(60))
 	o.truth.holidays = attendance.DaySet{
@@ -51,7 +51,7 @@ func newOffice(t *testing.T, r *rand.Rand) *office {
 	}
 	for _, days := range o.truth.holidays {
 		const holiday = `{"name":"Libur","kind":"off","first":%q,"last":%q}`
-		o.must(adminID, "POST /special-days", fmt.Sprintf(holiday, days.Since, days.Until-1))
+		o.Must(world.AdminID, "POST /special-days", fmt.Sprintf(holiday, days.Since, days.Until-1))
 	}
 
 	o.goTo(o.today)
@@ -62,7 +62,7 @@ func newOffice(t *testing.T, r *rand.Rand) *office {
 			Name string
 		}
 	}
-	o.decode(adminID, "GET /groups?kind=class", &groups)
+	o.Decode(world.AdminID, "GET /groups?kind=class", &groups)
 	for _, g := range groups.Items {
 		o.classIDs[g.Name] = g.ID
 	}
@@ -71,9 +71,9 @@ func newOffice(t *testing.T, r *rand.Rand) *office {
 
 // goTo moves to the early morning of a day.
 func (o *office) goTo(day attendance.Day) {
-	o.setClock(day.String(), "05:00")
-	o.token[adminID] = o.longToken(adminID)
-	o.node.setUp(o.t, attendance.BeginDay{})
+	o.SetClock(day.String(), "05:00")
+	o.Token[world.AdminID] = o.LongToken(world.AdminID)
+	o.Node.SetUp(o.T, attendance.BeginDay{})
 	o.today = day
 }
 
@@ -122,9 +122,9 @@ func (o *office) closeFinishedMonths() {
 	}
 }
 
-func (o *office) sheetsByClass(query string) map[string]sheet {
-	all := make(map[string]sheet)
-	for _, s := range o.sheets(adminID, query) {
+func (o *office) sheetsByClass(query string) map[string]world.Sheet {
+	all := make(map[string]world.Sheet)
+	for _, s := range o.Sheets(world.AdminID, query) {
 		all[s.Name] = s
 	}
 	return all
@@ -136,18 +136,18 @@ func (o *office) checkMonths(since attendance.Day) {
 		sheets := o.sheetsByClass("month=" + monthName(month))
 		for _, class := range yearClasses {
 			s := sheets[class]
-			if diff := cmp.Diff(o.truth.list(class, month), s.schoolDays(month.Since)); diff != "" {
-				o.t.Fatalf("%s: %s in %s (-true +listed):\n%s", o.today, class, monthName(month), diff)
+			if diff := cmp.Diff(o.truth.list(class, month), schoolDays(s, month.Since)); diff != "" {
+				o.T.Fatalf("%s: %s in %s (-true +listed):\n%s", o.today, class, monthName(month), diff)
 			}
 			if signed := o.signed[month][class]; s.Fingerprint != signed {
-				o.t.Fatalf("%s: %s in %s is %q, signed %q", o.today, class, monthName(month), s.Fingerprint, signed)
+				o.T.Fatalf("%s: %s in %s is %q, signed %q", o.today, class, monthName(month), s.Fingerprint, signed)
 			}
 		}
 	}
 }
 
 // schoolDays returns the school days of each row, by name.
-func (s sheet) schoolDays(first attendance.Day) map[string][]attendance.Day {
+func schoolDays(s world.Sheet, first attendance.Day) map[string][]attendance.Day {
 	all := make(map[string][]attendance.Day)
 	for _, row := range s.Rows {
 		all[row.Name] = nil
@@ -160,7 +160,7 @@ func (s sheet) schoolDays(first attendance.Day) map[string][]attendance.Day {
 	return all
 }
 
-func (s sheet) names() (all []string) {
+func names(s world.Sheet) (all []string) {
 	for _, row := range s.Rows {
 		all = append(all, row.Name)
 	}
@@ -171,8 +171,8 @@ func (o *office) checkReportCards(semester attendance.DayRange) {
 	sheets := o.sheetsByClass(fmt.Sprintf("view=report_card&from=%s&to=%s", semester.Since, semester.Until-1))
 	for _, class := range yearClasses {
 		want := slices.Sorted(maps.Keys(o.truth.list(class, semester)))
-		if got := sheets[class].names(); !slices.Equal(got, want) {
-			o.t.Errorf("the report card of %s from %s lists %v, want %v", class, semester.Since, got, want)
+		if got := names(sheets[class]); !slices.Equal(got, want) {
+			o.T.Errorf("the report card of %s from %s lists %v, want %v", class, semester.Since, got, want)
 		}
 	}
 }

@@ -12,63 +12,64 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/tests/http/presstest"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 // office is an administrator who enters a generated year through the pages' forms.
 type office struct {
-	school
+	world.School
 	*rand.Rand
-	importer importWorld
+	importer world.ImportWorld
 	truth    *trueYear
 	today    attendance.Day
 	classIDs map[string]uint64
 	signed   map[attendance.DayRange]map[string]string // fingerprints, by closed month and class
 }
 
-func newImportingSchool(t *testing.T) (school, importWorld) {
+func newImportingSchool(t *testing.T) (world.School, world.ImportWorld) {
 	t.Helper()
-	jobs := &fakeJobs{}
-	s := newSchool(t, func(c *httpapi.Config) { c.Jobs = jobs })
-	jobs.api = func() *httpapi.API { return s.api }
-	return s, importWorld{s.world, jobs}
+	jobs := &world.FakeJobs{}
+	s := world.NewSchool(t, func(c *httpapi.Config) { c.Jobs = jobs })
+	jobs.API = func() *httpapi.API { return s.API }
+	return s, world.ImportWorld{World: s.World, Jobs: jobs}
 }
 
 func (o *office) visitor() presstest.Browser {
-	return presstest.NewBrowser(o.api, &http.Cookie{Name: "hadir_session", Value: o.token[adminID]})
+	return presstest.NewBrowser(o.API, &http.Cookie{Name: "hadir_session", Value: o.Token[world.AdminID]})
 }
 
 func (o *office) open(path string) presstest.Page {
-	o.t.Helper()
-	page, err := o.visitor().Open(o.t.Context(), path)
+	o.T.Helper()
+	page, err := o.visitor().Open(o.T.Context(), path)
 	if err != nil || page.Status != http.StatusOK {
-		o.t.Fatalf("%s: %s: %d %v", o.today, path, page.Status, err)
+		o.T.Fatalf("%s: %s: %d %v", o.today, path, page.Status, err)
 	}
 	return page
 }
 
 // fill returns the form that has the first of some fields, with their values. pairs has names and values in turn.
 func (o *office) fill(page presstest.Page, pairs ...any) presstest.Form {
-	o.t.Helper()
+	o.T.Helper()
 	form, ok := page.Form(fmt.Sprint(pairs[0]))
 	if !ok {
-		o.t.Fatalf("%s: no form has the field %s: %s", o.today, pairs[0], page.Texts("main"))
+		o.T.Fatalf("%s: no form has the field %s: %s", o.today, pairs[0], page.Texts("main"))
 	}
 	for i := 0; i+1 < len(pairs); i += 2 {
 		if err := form.Set(fmt.Sprint(pairs[i]), fmt.Sprint(pairs[i+1])); err != nil {
-			o.t.Fatal(err)
+			o.T.Fatal(err)
 		}
 	}
 	return form
 }
 
 func (o *office) submit(form presstest.Form, button string) presstest.Page {
-	o.t.Helper()
-	page, err := o.visitor().Press(o.t.Context(), form, button)
+	o.T.Helper()
+	page, err := o.visitor().Press(o.T.Context(), form, button)
 	if err != nil {
-		o.t.Fatal(err)
+		o.T.Fatal(err)
 	}
 	if page.Status >= http.StatusBadRequest {
-		o.t.Fatalf("%s: %d %s", o.today, page.Status, page.Texts("main"))
+		o.T.Fatalf("%s: %d %s", o.today, page.Status, page.Texts("main"))
 	}
 	return page
 }
@@ -78,14 +79,14 @@ var childName = regexp.MustCompile(`Anak \w+`)
 // decide compares the page that follows a form with the true effect of a change. It then confirms or cancels the
 // change. finish completes a confirmed change, and may be nil.
 func (o *office) decide(page presstest.Page, changed *trueYear, mayCancel bool, finish func()) {
-	o.t.Helper()
+	o.T.Helper()
 	question := strings.Join(page.Texts("past"), " ")
 	_, children := o.truth.differences(changed, attendance.DayRange{Since: wholeYear.Since, Until: o.today})
 	if named := childName.FindAllString(question, -1); !slices.Equal(named, children) {
-		o.t.Fatalf("%s: the page announces changes for %v, want %v", o.today, named, children)
+		o.T.Fatalf("%s: the page announces changes for %v, want %v", o.today, named, children)
 	}
 	if question != "" && mayCancel && o.IntN(4) == 0 {
-		o.t.Log("cancelled")
+		o.T.Log("cancelled")
 		return
 	}
 
@@ -104,7 +105,7 @@ func (o *office) decide(page presstest.Page, changed *trueYear, mayCancel bool, 
 
 // confirmMonths selects the closed months, which must be those that really change. It returns their classes.
 func (o *office) confirmMonths(form presstest.Form, text string, changed *trueYear) map[attendance.DayRange][]string {
-	o.t.Helper()
+	o.T.Helper()
 	reopened := make(map[attendance.DayRange][]string)
 	for month, signed := range o.signed {
 		classes, _ := o.truth.differences(changed, month)
@@ -114,13 +115,13 @@ func (o *office) confirmMonths(form presstest.Form, text string, changed *trueYe
 			continue
 		}
 		if err := form.Set(box, "on"); err != nil || !strings.Contains(text, "("+strings.Join(classes, ", ")+")") {
-			o.t.Fatalf("%s: want %s with %v in %q: %v", o.today, box, classes, text, err)
+			o.T.Fatalf("%s: want %s with %v in %q: %v", o.today, box, classes, text, err)
 		}
 		reopened[month] = classes
 	}
 	if form.Has("confirm") {
 		if err := form.Set("confirm", "on"); err != nil {
-			o.t.Fatal(err)
+			o.T.Fatal(err)
 		}
 	}
 	o.submit(form, "")
@@ -128,7 +129,7 @@ func (o *office) confirmMonths(form presstest.Form, text string, changed *trueYe
 }
 
 func (o *office) closeMonth(month attendance.DayRange, classes []string) {
-	o.t.Helper()
+	o.T.Helper()
 	if o.signed[month] == nil {
 		o.signed[month] = make(map[string]string)
 	}
@@ -137,29 +138,29 @@ func (o *office) closeMonth(month attendance.DayRange, classes []string) {
 			continue
 		}
 		query := fmt.Sprintf("group_id=%d&month=%s", o.classIDs[class], monthName(month))
-		o.form(adminID, "/recap?"+query, "anyway=on&reason=List", http.StatusSeeOther)
-		o.signed[month][class] = o.sheet(query).Fingerprint
+		o.Form(world.AdminID, "/recap?"+query, "anyway=on&reason=List", http.StatusSeeOther)
+		o.signed[month][class] = o.Sheet(query).Fingerprint
 	}
 }
 
 // importList checks a file on the Import page, and applies it.
 func (o *office) importList(changed *trueYear, file string, on attendance.Day, complete string) {
-	o.t.Helper()
+	o.T.Helper()
 	form := o.fill(o.open("/admin/people/import"), "file", file, "on", on, "deactivate_missing", complete)
 	job := o.submit(form, "").Location
-	o.importer.work()
+	o.importer.Work()
 	preview := o.open(job)
 	o.decide(preview, changed, complete != "", func() {
 		if len(preview.Texts("past")) == 0 {
-			o.form(adminID, job, readsSheet+"confirm=on", http.StatusSeeOther)
+			o.Form(world.AdminID, job, world.ReadsSheet+"confirm=on", http.StatusSeeOther)
 		}
-		o.importer.work()
+		o.importer.Work()
 	})
 }
 
 func (o *office) idOf(c *trueChild) uint64 {
 	var found struct{ Items []struct{ ID uint64 } }
-	o.decode(adminID, "GET /users?identifier=nis:"+c.nis, &found)
+	o.Decode(world.AdminID, "GET /users?identifier=nis:"+c.nis, &found)
 	return found.Items[0].ID
 }
 
@@ -187,7 +188,7 @@ func (o *office) anyClass() string { return yearClasses[o.IntN(len(yearClasses))
 func (o *office) addJoiner(changed *trueYear, day attendance.Day) {
 	class := o.anyClass()
 	c := changed.admit(day, class)
-	o.t.Log(o.today, c.name, "joins", class, "on", day)
+	o.T.Log(o.today, c.name, "joins", class, "on", day)
 	page := o.open("/admin/people/new")
 	form := o.fill(page, "nis", c.nis, "name", c.name, "class", o.classIDs[class], "first_day", day)
 	o.decide(o.submit(form, ""), changed, true, nil)
@@ -198,7 +199,7 @@ func (o *office) moveChild(changed *trueYear, day attendance.Day) {
 	c := o.anyChild(changed, day)
 	class := strings.NewReplacer("A", "B", "B", "A").Replace(c.on(day))
 	c.set(day, class)
-	o.t.Log(o.today, c.name, "moves to", class, "on", day)
+	o.T.Log(o.today, c.name, "moves to", class, "on", day)
 
 	form := o.fill(o.pageOf(c), "class", o.classIDs[class], "on", day)
 	if o.IntN(2) == 0 {
@@ -212,14 +213,14 @@ func (o *office) reportLeaver(changed *trueYear, day attendance.Day) {
 	c := o.anyChild(changed, day)
 	c.set(day, "")
 	c.isActive = false
-	o.t.Log(o.today, c.name, "is gone since", day)
+	o.T.Log(o.today, c.name, "is gone since", day)
 
 	form := o.fill(o.pageOf(c), "last_day", day-1)
 	page := o.submit(form, "active")
 	if since := form.Value("past_since"); since != "" && page.Status == http.StatusSeeOther {
 		announced, err := attendance.ParseDay(since)
 		if err != nil {
-			o.t.Fatal(err)
+			o.T.Fatal(err)
 		}
 		o.truth.children[slices.Index(changed.children, *c)].set(max(day, announced), "")
 	}
@@ -234,7 +235,7 @@ func (o *office) removeFromClass(changed *trueYear, day attendance.Day) {
 			c.classes[i] = ""
 		}
 	}
-	o.t.Log(o.today, c.name, "is removed from", class, "on", day)
+	o.T.Log(o.today, c.name, "is removed from", class, "on", day)
 
 	page := o.open(fmt.Sprint("/admin/groups/", o.classIDs[class]))
 	form := o.fill(page, fmt.Sprint("pick.", o.idOf(c)), "on", "out_since", day)
@@ -243,7 +244,7 @@ func (o *office) removeFromClass(changed *trueYear, day attendance.Day) {
 
 // importAgain imports today's complete list with an earlier date. It lacks one child, and has a new one.
 func (o *office) importAgain(changed *trueYear, day attendance.Day) {
-	o.t.Log(o.today, "the complete list is imported as of", day)
+	o.T.Log(o.today, "the complete list is imported as of", day)
 	o.anyChild(changed, day).set(day, "")
 	changed.admit(day, o.anyClass())
 	file := listFile(changed.children, o.today)
@@ -265,7 +266,7 @@ func (o *office) importAgain(changed *trueYear, day attendance.Day) {
 
 // moveClassesUp enters the promotion with one repeater, and imports the new pupils.
 func (o *office) moveClassesUp(on attendance.Day) {
-	o.t.Log(o.today, "the classes move up on", on)
+	o.T.Log(o.today, "the classes move up on", on)
 	changed := o.truth.clone()
 	repeater := o.anyChild(changed, on)
 	for i := range changed.children {

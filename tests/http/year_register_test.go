@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/tests/http/world"
 )
 
 // This file fills a generated year with attendance, and adds up its monthly sheets without the code of any report.
@@ -44,7 +45,7 @@ func (o *office) liveAndCount(end attendance.Day) *counted {
 			incident(o.truth.clone(), o.anyDate())
 		}
 	}
-	o.setClock(end.String(), "10:00")
+	o.SetClock(end.String(), "10:00")
 
 	c := &counted{office: o, ids: make(map[string]uint64), paper: make(map[string][]attendance.EarlierTotals)}
 	for i, child := range o.truth.children {
@@ -62,16 +63,16 @@ func (o *office) liveAndCount(end attendance.Day) *counted {
 
 func (c *counted) addSecondClass() {
 	var group struct{ ID uint64 }
-	created := c.must(adminID, "POST /groups", fmt.Sprintf(`{"name":%q,"kind":"class"}`, secondClass))
-	if err := json.Unmarshal(created.body, &group); err != nil {
-		c.t.Fatal(err)
+	created := c.Must(world.AdminID, "POST /groups", fmt.Sprintf(`{"name":%q,"kind":"class"}`, secondClass))
+	if err := json.Unmarshal(created.Bytes, &group); err != nil {
+		c.T.Fatal(err)
 	}
 	c.classIDs[secondClass] = group.ID
 	for range 5 {
 		since := in2027(1, 4) + attendance.Day(c.IntN(int(c.today-in2027(1, 4))))
 		child := c.anyChild(c.truth, since)
 		days := attendance.DayRange{Since: since, Until: anyOf(c.Rand, attendance.Forever, since+20)}
-		c.node.setUp(c.t, attendance.Join{
+		c.Node.SetUp(c.T, attendance.Join{
 			GroupID: group.ID, Users: []uint64{c.ids[child.name]}, DayRange: days, KeepsClasses: true,
 		})
 	}
@@ -82,7 +83,7 @@ func (c *counted) addSecondClass() {
 func (c *counted) enterDay(day attendance.Day) {
 	sessions := uint8(1)
 	if day != c.today && c.IntN(5) == 0 {
-		hoursOn(day.String(), splitDay)(c.school)
+		world.HoursOn(day.String(), world.SplitDay)(c.School)
 		sessions = 2
 	}
 	isQuiet := func(class string) bool { return class == yearClasses[len(yearClasses)-1] && day < in2027(2, 1) }
@@ -105,7 +106,7 @@ func (c *counted) enterDay(day attendance.Day) {
 			all = append(all, attendance.PutFact{Content: fix})
 		}
 	}
-	c.node.setUpAll(c.t, all...)
+	c.Node.SetUpAll(c.T, all...)
 }
 
 // copyPaperTotals stores totals from a paper register for every third child. Most of them cover days with codes, too.
@@ -120,7 +121,7 @@ func (c *counted) copyPaperTotals() {
 				UserID: c.ids[child.name], Dates: attendance.Dates{First: semester.Since, Last: last},
 				Missed: attendance.Missed{Sick: c.Int32N(3), Excused: c.Int32N(3), Absent: 1 + c.Int32N(3)},
 			}
-			c.node.setUp(c.t, attendance.PutFact{Content: x})
+			c.Node.SetUp(c.T, attendance.PutFact{Content: x})
 			c.paper[child.name] = append(c.paper[child.name], x)
 		}
 	}
@@ -135,7 +136,7 @@ func (c *counted) semesters() []attendance.DayRange {
 func (c *counted) readMonths() {
 	c.days = make(map[string][]sheetDay)
 	for month := wholeYear.Since.Month(); month.Since < recap.Semester(c.today).Until; month = month.Until.Month() {
-		for _, s := range c.sheets(adminID, "month="+monthName(month)) {
+		for _, s := range c.Sheets(world.AdminID, "month="+monthName(month)) {
 			for _, row := range s.Rows {
 				for i, codes := range row.Days {
 					if len(codes) > 0 && codes[0] != "no_school" {
@@ -155,7 +156,7 @@ func (c *counted) addDay(name string, d sheetDay) {
 		return
 	}
 	if !slices.Equal(days[i].codes, d.codes) {
-		c.t.Errorf("the sheets have both %v and %v for %s", days[i], d, name)
+		c.T.Errorf("the sheets have both %v and %v for %s", days[i], d, name)
 	}
 	days[i].classes = append(days[i].classes, d.classes...)
 }

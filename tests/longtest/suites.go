@@ -103,7 +103,7 @@ var All = []Suite{
 	long("load", "./tests/system", "TestClusterGrowsAndShrinksUnderLoad", "TestStreamHasNoGapAcrossNodes",
 		"TestNodeReturnsBySnapshotAfterLongAbsence").
 		checks("cluster httpapi/stream"),
-	long("files", "./tests/system ./school/imports/table ./tests/http ./tests/deploy",
+	long("files", "./tests/system ./school/imports/table ./httpapi/pages/reports ./tests/deploy",
 		"TestLargeImportFitsTheDefaultContainer", "TestLargeFilesAreReadOrRefusedByName",
 		"TestDownloadsOpenRightInLibreOffice", "TestRulesLoad").with("libreoffice-calc").
 		checks("school/imports school/reports/sheet export/report deploy/prometheus"),
@@ -180,15 +180,16 @@ var All = []Suite{
 	call("go-alone", "test-go-alone").
 		checks("go.mod tests/needs tests/tools tests/*/main_test.go ui/assets.go"),
 	call("date", "test", "DATE=future", "PKG=./...").
-		checks("internal/clock tests/timeshift school/*/*_test.go tests/http"),
+		checks("internal/clock tests/timeshift school/*/*_test.go tests/http httpapi/pages/*/*_test.go"),
 
 	race("cluster", "./cluster").checks("cluster"),
 	race("http", "./tests/http").checks("httpapi tests/http"),
+	race("pages", "./httpapi/pages/...").checks("httpapi/pages tests/http/world"),
 	race("state", "./fsm ./store ./tests/compat").checks("fsm store"),
 	race("export", "./export/... ./tests/export").checks("export"),
 	race("commands", "./cmd/... ./node/... ./demo/... ./client/...").checks("cmd node demo client"),
 	race("rest", "./... -./cluster -./fsm -./store -./export/... -./cmd/... -./node/... -./demo/... "+
-		"-./client/... -./tests/...").
+		"-./client/... -./httpapi/pages/... -./tests/...").
 		checks("attendance cluster/*/* httpapi/*/* internal jobs queue redis school ui/*.go ui/guide"),
 }
 

@@ -25,7 +25,7 @@ var lessonMutants = []mutant{
 	{
 		name: "club-changes-school-day", breaks: "the stored roll call of a club counts for the school day",
 		edits: []edit{{"store/register.go", "f.WithoutClubs(f.Observations)", "f.Observations[:]"}},
-		pkgs:  []string{"./tests/http"}, run: "TestStoredRollCallOfAClubCountsOnlyInAMonthOfAnEarlierEdition",
+		pkgs:  []string{"./httpapi/pages/lesson"}, run: "TestStoredRollCallOfAClubCountsOnlyInAMonthOfAnEarlierEdition",
 	},
 	{
 		name: "tick-beats-note", breaks: "a sick note changes nothing after All present",

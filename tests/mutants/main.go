@@ -45,10 +45,10 @@ type mutant struct {
 
 // weight is about how many tens of seconds the mutant takes: mostly to compile all that imports the edited file.
 func (m mutant) weight() int {
-	switch m.pkgs[0] {
-	case "./tests/compat/promises":
+	switch pkg := m.pkgs[0]; {
+	case pkg == "./tests/compat/promises":
 		return 12
-	case "./tests/http", "./cluster", "./node/serve":
+	case pkg == "./tests/http", pkg == "./cluster", pkg == "./node/serve", strings.HasPrefix(pkg, "./httpapi/pages"):
 		return 4
 	default:
 		return 1

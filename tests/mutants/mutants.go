@@ -290,7 +290,7 @@ var mutants = append([]mutant{
 			drop, "through = min(through, watermark-min(watermark, t.params.ExportMargin))",
 			"through = max(through, watermark-watermark)",
 		}},
-		pkgs:  storeTests,
+		pkgs: storeTests,
 	},
 	{
 		name: "drop-above-floor", breaks: "accepted check-ins are deleted that the rule still needs",
@@ -371,7 +371,7 @@ var mutants = append([]mutant{
 	{
 		name: "removal-takes-today", breaks: "a pupil who leaves at 10:00 loses the letter of that morning",
 		edits: []edit{{"fsm/listchange.go", "case since == today || since == undated:", "case since == today:"}},
-		pkgs:  []string{"./tests/http"}, run: "TestChangesOfListsLeaveTheDayItsAttendanceCodes",
+		pkgs:  []string{"./httpapi/pages/admin"}, run: "TestChangesOfListsLeaveTheDayItsAttendanceCodes",
 	},
 	{
 		name: "new-teacher-has-old-days", breaks: "a teacher reads and changes the days of a pupil in an earlier class",
@@ -480,12 +480,12 @@ var mutants = append([]mutant{
 	{
 		name: "duty-reaches-other-days", breaks: "the front desk changes days other than today",
 		edits: []edit{{"school/access/duty.go", "days == days.Since.Only() && ", ""}},
-		pkgs:  []string{"./tests/http"}, run: "TestPermissionsOfEachDesk",
+		pkgs:  []string{"./httpapi/pages/frontdesk"}, run: "TestPermissionsOfEachDesk",
 	},
 	{
 		name: "club-sees-guardians", breaks: "the teacher of a department sees the numbers of guardians",
 		edits: []edit{{"school/access/permissions.go", "{ownClasses, anyDay,", "{ownGroups, anyDay,"}},
-		pkgs:  []string{"./tests/http"}, run: "TestOnlyTeachersInChargeSeeGuardians",
+		pkgs:  []string{"./httpapi/pages/family"}, run: "TestOnlyTeachersInChargeSeeGuardians",
 	},
 	{
 		name: "night-ends-at-midnight", breaks: "pages and buttons switch to the next night at midnight",
@@ -498,7 +498,7 @@ var mutants = append([]mutant{
 			"school/access/actions.go", "return s.with(g), nil",
 			"g.always |= s.granted(change, days).atNight\nreturn s.with(g), nil",
 		}},
-		pkgs: []string{"./tests/http"}, run: "TestFrontDeskReachesTheRunningNight",
+		pkgs: []string{"./httpapi/pages/overview"}, run: "TestFrontDeskReachesTheRunningNight",
 	},
 	{
 		name: "revision-twice", breaks: "two requests store the same revision of a month",
@@ -564,7 +564,7 @@ var mutants = append([]mutant{
 	{
 		name: "barcode-beats-card", breaks: "a number that is a card and another person's NIS checks one of them in",
 		edits: []edit{{"school/checkin/scan.go", "byNumber != byCard:", "byNumber == byCard:"}},
-		pkgs:  []string{"./tests/http"}, run: "TestBarcodeCountsOnlyWithTheSettingAndNeverForTheWrongPerson",
+		pkgs:  []string{"./httpapi/pages/devices"}, run: "TestBarcodeCountsOnlyWithTheSettingAndNeverForTheWrongPerson",
 	},
 	{
 		name: "card-of-any-group", breaks: "the device of a group checks in the cards of all people",
@@ -796,7 +796,7 @@ var mutants = append([]mutant{
 	{
 		name: "streak-capped", breaks: "the days of absence in a row end after a week",
 		edits: []edit{{"school/register/streak.go", "k.ended || k.floor >= days.Since", "k != nil"}},
-		pkgs:  []string{"./tests/http"}, run: "TestDaysOfAbsenceInARowAreExact",
+		pkgs:  []string{"./httpapi/pages/reports"}, run: "TestDaysOfAbsenceInARowAreExact",
 	},
 
 	// Indexes in memory.
@@ -830,7 +830,7 @@ var mutants = append([]mutant{
 	{
 		name: "token-used-twice", breaks: "a second server gets the cluster key for a used token",
 		edits: []edit{{"school/site/servers/tokens.go", `all[i].Claim != "" &&`, `all[i].Claim == "-" &&`}},
-		pkgs:  []string{"./tests/http"}, run: "TestServerTokenWorksOnce",
+		pkgs:  []string{"./httpapi/pages/servers"}, run: "TestServerTokenWorksOnce",
 	},
 	{
 		name: "pin-ignored", breaks: "a new server sends its token to a stranger",
@@ -871,7 +871,7 @@ var mutants = append([]mutant{
 	{
 		name: "sheet-without-password", breaks: "a stolen session reads the cluster key",
 		edits: []edit{{"httpapi/auth/password.go", "return a.confirm(r, r.User.ID, text)", "return nil"}},
-		pkgs:  []string{"./tests/http"}, run: "TestRecoverySheet",
+		pkgs:  []string{"./httpapi/pages/servers"}, run: "TestRecoverySheet",
 	},
 	{
 		name: "page-moved", breaks: "a bookmark leads nowhere",

@@ -225,7 +225,7 @@ func (s *hostedSchool) wantEachPupilOnce() {
 	})
 }
 
-// wantSchoolsApart checks the walls that the machine makes. The tests in tests/http cover each page and each form.
+// wantSchoolsApart checks the walls that the machine makes. The tests of the pages cover each page and form.
 func (s server) wantSchoolsApart(a, b *hostedSchool) {
 	t := s.t
 	var contract struct {
