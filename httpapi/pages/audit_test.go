@@ -38,7 +38,8 @@ func TestAuditPageKeepsItsOldParameters(t *testing.T) {
 		w.WantPage(w.Get(world.AdminID, "/admin/audit?"+query), http.StatusBadRequest)
 	}
 
-	record := regexp.MustCompile(`/admin/audit\?at=(\d+)`).FindStringSubmatch(string(w.Get(world.AdminID, "/records").Bytes))
+	record := regexp.MustCompile(`/admin/audit\?at=(\d+)`).
+		FindStringSubmatch(string(w.Get(world.AdminID, "/records").Bytes))
 	_, rows, _ := strings.Cut(show("at="+record[1]), `<details class="act"`)
 	if first, _, _ := strings.Cut(rows, "</li>"); !strings.HasPrefix(first, " open>") ||
 		!strings.Contains(first, "#"+record[1]) {
@@ -59,7 +60,8 @@ func TestAuditPageHasOneRowForEachRequest(t *testing.T) {
 	s.OpenRoll(world.TeacherID, world.RollOfClass).All().Save()
 	newest("took the roll for X-1", "3 present")
 
-	s.Must(world.AdminID, "POST /corrections", `{"user_id":3,"date":"`+world.Monday+`","code":"sick","reason":"Letter"}`)
+	s.Must(world.AdminID, "POST /corrections",
+		`{"user_id":3,"date":"`+world.Monday+`","code":"sick","reason":"Letter"}`)
 	newest("Admin changed the attendance of Ani", "For Monday, 23 November 2026 · “Letter”")
 
 	s.Form(world.TeacherID, world.LinksPage, "", http.StatusSeeOther)

@@ -20,7 +20,8 @@ func TestGuideOpensWithoutSignIn(t *testing.T) {
 		home, page := world.GetPage(w, b, "/?lang="+lang)
 		world.WantParts(t, page, `href="/guide/people#passwords"`)
 		_, page = world.GetPage(w, b, "/guide/cards")
-		world.WantParts(t, page, "<h1>"+heading+"</h1>", `<h2 id="enrol-cards">`, `src="/guide/images/`+lang+`/kiosk.png"`)
+		world.WantParts(t, page, "<h1>"+heading+"</h1>", `<h2 id="enrol-cards">`,
+			`src="/guide/images/`+lang+`/kiosk.png"`)
 
 		paths := []string{"/guide"}
 		for i := 0; i < len(paths); i++ {

@@ -78,7 +78,8 @@ func TestRollCallIsUndoneOnItsResultAndLater(t *testing.T) {
 	before := s.DayMarks("group_id=1&date=" + world.Monday)
 	world.WantAbsent(t, s.Page(world.TeacherID, world.RollOfClass), `action="/undo/`)
 	answers := func() world.RollForm {
-		return s.OpenRoll(world.TeacherID, world.RollOfClass+"?date="+world.Monday).All().Set(world.AniID, "absent").Set(world.BudiID, "sick").Sure()
+		return s.OpenRoll(world.TeacherID, world.RollOfClass+"?date="+world.Monday).All().Set(world.AniID, "absent").
+			Set(world.BudiID, "sick").Sure()
 	}
 
 	undoResult(s, world.TeacherID, world.RollOfClass, answers().Values.Encode())

@@ -87,7 +87,8 @@ func TestActingTeacherRunsTheClassWhileHerDutyLasts(t *testing.T) {
 		"!"+texttest.English(t, "sheet.partial"))
 	s.WantWords(world.AdminID, "/recap?group_id=1&month=2026-11", "Homeroom teacher Guru", "!Bayu")
 	world.WantParts(t, s.Page(world.TheSubstitute, "/"), `href="/recap"`, `href="/groups/1"`)
-	world.WantParts(t, s.Page(world.TheSubstitute, "/groups/1/guardians"), attendance.PhoneNumber(world.AnisPhone).Display())
+	world.WantParts(t, s.Page(world.TheSubstitute, "/groups/1/guardians"),
+		attendance.PhoneNumber(world.AnisPhone).Display())
 	world.WantNone(t, s.Page(world.TheSubstitute, "/recap?month=2026-12"), "X-2")
 	world.WantNone(t, s.Page(world.TheSubstitute, "/people/3/days/"+world.Jan13), "/password", "/card", "/link")
 	s.Must(world.AdminID, "POST /corrections", `{"user_id":3,"date":"2026-12-01","code":"absent","reason":"x"}`)

@@ -81,7 +81,8 @@ func TestPageCreatesAPITokensWithoutGroups(t *testing.T) {
 	w := world.New(t)
 	withGroup := w.PostForm(world.AdminID, "/admin/tokens", "name=a&scope=api&pick.1=on")
 	w.WantPage(withGroup, http.StatusBadRequest, "Hapus pilihan kelas")
-	w.WantPage(w.PostForm(world.AdminID, "/admin/tokens", "name=a&scope=api"), http.StatusCreated, "hd1.", "--token-file")
+	w.WantPage(w.PostForm(world.AdminID, "/admin/tokens", "name=a&scope=api"), http.StatusCreated, "hd1.",
+		"--token-file")
 }
 
 func TestJobOfAnAPITokenHasOnlyItsPermissions(t *testing.T) {
@@ -89,7 +90,8 @@ func TestJobOfAnAPITokenHasOnlyItsPermissions(t *testing.T) {
 	w := world.NewImportWorld(t)
 	path := w.NewAPIToken()
 	start := func(rows string) world.Reply {
-		return w.Do(world.ScriptID, "POST", world.ImportPath, "name,email,role,password\n"+rows, "Content-Type", "text/csv")
+		return w.Do(world.ScriptID, "POST", world.ImportPath, "name,email,role,password\n"+rows, "Content-Type",
+			"text/csv")
 	}
 	report := w.Finish(start("Dewi,dewi@sekolah.test,admin,rahasia banget\n" +
 		"Eka,eka@sekolah.test,student,rahasia banget\n"))

@@ -11,7 +11,8 @@ import (
 // wantRevealed checks reveals for the old and the new teacher.
 func wantRevealed(s world.School, request, body, text, want string) {
 	s.T.Helper()
-	got := fmt.Sprint(s.Reveals(world.TeacherID, request, body, text), s.Reveals(world.NewTeacherID, request, body, text))
+	got := fmt.Sprint(s.Reveals(world.TeacherID, request, body, text),
+		s.Reveals(world.NewTeacherID, request, body, text))
 	if got != want {
 		s.T.Errorf("%s %s has %q for the old and the new teacher: %s, want %s", request, body, text, got, want)
 	}
@@ -64,7 +65,8 @@ func TestPermissionsForADayFollowTheClassOfThatDay(t *testing.T) {
 	}
 
 	streams := map[string]*world.Subscriber{
-		world.Monday: s.Subscribe(world.TeacherID, "topics=attendance"), world.Tuesday: s.Subscribe(world.NewTeacherID, "topics=attendance"),
+		world.Monday:  s.Subscribe(world.TeacherID, "topics=attendance"),
+		world.Tuesday: s.Subscribe(world.NewTeacherID, "topics=attendance"),
 	}
 	for _, stream := range streams {
 		stream.Next("hello")

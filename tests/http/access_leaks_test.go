@@ -12,11 +12,14 @@ func TestRecapOfTheFrontDeskHasOnlyTheNumbersOfItsOwnPupils(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	for _, user := range []int{world.AniID, world.CitraID} {
-		s.Must(world.AdminID, fmt.Sprintf("PUT /users/%d/identifiers/nis", user), fmt.Sprintf(`{"value":"7710%d"}`, user))
-		s.Must(world.AdminID, fmt.Sprintf("PUT /users/%d/identifiers/nisn", user), fmt.Sprintf(`{"value":"8820%d"}`, user))
+		s.Must(world.AdminID, fmt.Sprintf("PUT /users/%d/identifiers/nis", user),
+			fmt.Sprintf(`{"value":"7710%d"}`, user))
+		s.Must(world.AdminID, fmt.Sprintf("PUT /users/%d/identifiers/nisn", user),
+			fmt.Sprintf(`{"value":"8820%d"}`, user))
 	}
 	recap := func(format string) string {
-		return string(s.Must(world.TeacherID, "GET /recap?view=totals&from="+world.Monday+"&to="+world.Monday+format, "").Bytes)
+		return string(s.Must(world.TeacherID, "GET /recap?view=totals&from="+world.Monday+"&to="+world.Monday+format,
+			"").Bytes)
 	}
 
 	s.AssignDuty("front_desk")
@@ -41,7 +44,8 @@ func TestDeviceGetsOnlyTheCoordinatesThatItHasSent(t *testing.T) {
 		world.WantParts(t, string(r.Bytes), `"latitude":null,"longitude":null,"accuracy_m":null`)
 	}
 	world.WantParts(t, string(s.Must(world.TeacherID, "GET /checkins/"+own+"?user_id=3", "").Bytes), world.InBed)
-	world.WantParts(t, string(s.Must(world.DeviceID, "POST /checkins", `{"type":"in","user_id":4,`+world.AtSchool+`}`).Bytes), world.AtSchool)
+	world.WantParts(t, string(s.Must(world.DeviceID, "POST /checkins", `{"type":"in","user_id":4,`+world.AtSchool+`}`).
+		Bytes), world.AtSchool)
 }
 
 func TestArrivalWithoutEvidenceLongBeforeSchoolIsDoubtful(t *testing.T) {

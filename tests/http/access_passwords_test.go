@@ -19,7 +19,8 @@ func TestEasyPasswordsAreRefusedWhereverTheyAreSet(t *testing.T) {
 		for _, r := range []world.Reply{
 			w.Do(world.AdminID, "POST", "/api/v1/users", `{"name":"Kusumawati","role":"admin",`+field+`}`),
 			w.Do(world.AdminID, "POST", "/api/v1/users/3/password", `{`+field+`}`),
-			w.Do(world.AniID, "POST", "/api/v1/users/3/password", `{"current_password":"`+world.TestPassword+`",`+field+`}`),
+			w.Do(world.AniID, "POST", "/api/v1/users/3/password",
+				`{"current_password":"`+world.TestPassword+`",`+field+`}`),
 		} {
 			w.Want(r, http.StatusBadRequest, "invalid_body")
 			world.WantParts(t, string(r.Bytes), `"password"`)

@@ -87,10 +87,12 @@ func TestLinksOfAClassAreReplacedAtOnce(t *testing.T) {
 	s, mother := world.NewFamily(t)
 	citras := world.CodeIn(s.Must(world.AdminID, "POST /users/5/guardian-link", ""))
 	world.WantParts(t, s.Page(world.TeacherID, world.LinksPage), world.LinksPage+"/replace-all")
-	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, world.LinksPage+"/replace-all")), "This affects 1 person Ani", "cannot be undone")
+	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, world.LinksPage+"/replace-all")),
+		"This affects 1 person Ani", "cannot be undone")
 
 	s.Node.Set(func(n *world.FakeNode) { n.ProposeErr = cluster.ErrUpgrading })
-	s.Want(s.Send(world.TeacherID, "POST /groups/1/guardian-links/replace", ""), http.StatusServiceUnavailable, "upgrading")
+	s.Want(s.Send(world.TeacherID, "POST /groups/1/guardian-links/replace", ""), http.StatusServiceUnavailable,
+		"upgrading")
 	s.Node.Set(func(n *world.FakeNode) { n.ProposeErr = nil })
 	mother.Open(world.AnisPage, http.StatusOK, "Ani")
 
@@ -102,7 +104,8 @@ func TestLinksOfAClassAreReplacedAtOnce(t *testing.T) {
 	world.WantParts(t, s.Page(world.TeacherID, printing), "The old ones have stopped working", code)
 	s.NewParent().Try(code, "7890", http.StatusOK, "Ani X-1")
 
-	world.WantParts(t, string(s.Must(world.TeacherID, "POST /groups/1/guardian-links/replace", "").Bytes), `{"user_ids":[3]}`)
+	world.WantParts(t, string(s.Must(world.TeacherID, "POST /groups/1/guardian-links/replace", "").Bytes),
+		`{"user_ids":[3]}`)
 	if got := world.CodeIn(s.Must(world.AdminID, "GET /users/5/guardian-link", "")); got != citras {
 		t.Error("the link of another class was replaced")
 	}
@@ -121,7 +124,8 @@ func TestCardsOfAClassAreReplacedAlsoBeforeItMovesUp(t *testing.T) {
 	s.WantCard("07:00", ani, "unknown 07:00")
 	s.WantCard("07:01", budi, "unknown 07:01")
 	s.WantCard("07:02", s.PrintedCode(world.AniID), "in 07:02 Ani · X-1")
-	world.WantParts(t, string(s.Must(world.AdminID, "POST /groups/1/printed-cards/replace", "").Bytes), `{"user_ids":[3,4]}`)
+	world.WantParts(t, string(s.Must(world.AdminID, "POST /groups/1/printed-cards/replace", "").Bytes),
+		`{"user_ids":[3,4]}`)
 }
 
 func TestReplacingIsOfferedWhenATeacherLosesAClass(t *testing.T) {

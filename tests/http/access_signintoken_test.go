@@ -179,7 +179,9 @@ func TestSignInWithoutASecret(t *testing.T) {
 // The X-Forwarded headers count only if a trusted proxy has sent them.
 func TestProxies(t *testing.T) {
 	t.Parallel()
-	trusting := world.New(t, func(c *httpapi.Config) { c.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
+	trusting := world.New(t, func(c *httpapi.Config) {
+		c.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
+	})
 	wary := world.New(t)
 	for _, w := range []*world.World{trusting, wary} {
 		r := w.Do(0, "POST", "/api/v1/session", fmt.Sprintf(`{"email":%q,"password":%q}`, world.Emails[world.AniID], world.TestPassword), "X-Forwarded-Proto", "https")

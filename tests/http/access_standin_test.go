@@ -60,7 +60,8 @@ func TestStandInEndsWithTheLeave(t *testing.T) {
 		s.Want(s.NameBayu(world.TheHeadmistress, days+`,"note_id":1`), http.StatusCreated, "")
 		s.Must(world.TheHeadmistress, c.request, c.body)
 		s.WantRepairs(world.TheSubstitute, c.want, world.Jan12, world.Jan13)
-		isListed := strings.Contains(world.WordsOf(s.Page(world.AdminID, "/admin/duties")), "Stand-in · X-1 · Every day · 12")
+		isListed := strings.Contains(world.WordsOf(s.Page(world.AdminID, "/admin/duties")),
+			"Stand-in · X-1 · Every day · 12")
 		if isListed != (c.want == "xx") {
 			t.Errorf("after %s %s, the duty is listed as before: %t", c.request, c.body, isListed)
 		}

@@ -22,7 +22,8 @@ func TestVicePrincipalReadsWhatThePrincipalReads(t *testing.T) {
 			continue
 		}
 		p := probes[route.Method+" "+route.Path]
-		got, want := vice.request(route, p, world.TeacherID, world.CitraID), principal.request(route, p, world.TeacherID, world.CitraID)
+		got := vice.request(route, p, world.TeacherID, world.CitraID)
+		want := principal.request(route, p, world.TeacherID, world.CitraID)
 		if got.StatusCode != want.StatusCode {
 			t.Errorf("%s: status %d, and %d for the principal", route.Path, got.StatusCode, want.StatusCode)
 		}
@@ -32,9 +33,11 @@ func TestVicePrincipalReadsWhatThePrincipalReads(t *testing.T) {
 func TestVicePrincipalDecidesAndNamesStandIns(t *testing.T) {
 	t.Parallel()
 	s := world.NewSmallSchool(t, true)
-	s.Must(world.AdminID, "POST /duties", `{"user_id":9,"kind":"vice_principal","first":"2026-11-01","last":"2027-06-30"}`)
+	s.Must(world.AdminID, "POST /duties",
+		`{"user_id":9,"kind":"vice_principal","first":"2026-11-01","last":"2027-06-30"}`)
 
-	world.WantParts(t, s.RequestLeave(world.TheHeadmistress, "code=sick&first="+world.Jan14), "a vice-principal will decide.")
+	world.WantParts(t, s.RequestLeave(world.TheHeadmistress, "code=sick&first="+world.Jan14),
+		"a vice-principal will decide.")
 	s.Must(world.TheOtherTeacher, "PATCH /notes/1", `{"state":"approved"}`)
 	if !s.IsDone(s.NameBayu(world.TheOtherTeacher, `"first":"`+world.Jan14+`"`)) {
 		t.Error("the vice-principal cannot name a stand-in")
@@ -46,7 +49,8 @@ func TestSecondPrincipalBecomesVicePrincipalAndSignsNothing(t *testing.T) {
 	const days = `"first":"2026-11-01","last":"2027-06-30"}`
 	s := world.NewLessonSchool(t)
 	s.MustTeach(`"present":[3]`)
-	s.Must(world.AdminID, "POST /corrections", `{"user_id":3,"date":"`+world.Monday+`","code":"absent","reason":"left"}`)
+	s.Must(world.AdminID, "POST /corrections",
+		`{"user_id":3,"date":"`+world.Monday+`","code":"absent","reason":"left"}`)
 	s.Must(world.AdminID, "POST /duties", `{"user_id":7,"kind":"principal",`+days)
 	s.WantWords(world.AdminID, "/admin/duties", "!Make vice-principal")
 	s.Must(world.AdminID, "POST /duties", `{"user_id":8,"kind":"principal",`+days)
@@ -102,7 +106,8 @@ func TestPrincipalWhoStepsDownStillSignsHerOwnMonths(t *testing.T) {
 	addPrincipal(s, 43, "Kartini", world.FirstOfNovember)
 	addPrincipal(s, 44, "Lilis", world.FirstOfNovember+30)
 	// An interrupted request has added the new duty already.
-	s.Must(world.AdminID, "POST /duties", `{"user_id":43,"kind":"vice_principal","first":"2026-12-01","last":"9999-12-31"}`)
+	s.Must(world.AdminID, "POST /duties",
+		`{"user_id":43,"kind":"vice_principal","first":"2026-12-01","last":"9999-12-31"}`)
 
 	s.Form(world.AdminID, "/admin/duties/vice", "id=1", http.StatusSeeOther)
 	s.WantWords(world.AdminID, world.SignedSheet, "Kartini", "!Lilis")
@@ -113,7 +118,8 @@ func TestPrincipalWhoStepsDownStillSignsHerOwnMonths(t *testing.T) {
 func TestVicePrincipalDoesNotFillThePostOfPrincipal(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
-	s.Form(world.AdminID, "/admin/duties", "user_id=2&kind=vice_principal&weekday=0&last=&first="+world.Monday, http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/duties", "user_id=2&kind=vice_principal&weekday=0&last=&first="+world.Monday,
+		http.StatusSeeOther)
 	s.WantOverview(world.Tuesday, true)
 
 	if _, isVacant := s.Vacancies()["principal.0.0"]; !isVacant {
@@ -129,7 +135,8 @@ func TestPrincipalAndVicePrincipalSeeWhoCorrectedADay(t *testing.T) {
 	s := world.NewSmallSchool(t, false)
 	s.Must(world.AdminID, "POST /duties", `{"user_id":9,"kind":"vice_principal","first":"`+world.Jan13+`"}`)
 	s.Must(world.AdminID, "POST /duties", `{"user_id":8,"kind":"front_desk","first":"`+world.Jan13+`"}`)
-	s.Must(world.TheSubstitute, "POST /corrections", `{"user_id":3,"date":"`+world.Jan13+`","code":"present","reason":"no card"}`)
+	s.Must(world.TheSubstitute, "POST /corrections",
+		`{"user_id":3,"date":"`+world.Jan13+`","code":"present","reason":"no card"}`)
 
 	for _, who := range []int{world.TheHeadmistress, world.TheOtherTeacher} {
 		s.WantWords(who, "/people/3/days/"+world.Jan13, "07:20", "no card", "Bayu")

@@ -54,7 +54,9 @@ func checkInSenders(t *testing.T) map[string]func() {
 	senders := make(map[string]func())
 	for sender, c := range map[string]struct{ token, body string }{
 		"phone": {w.TokenOf(world.AniID), world.CheckInBody},
-		"gate":  {secret, fmt.Sprintf(`{"user_id":%d,"type":"in","latitude":-6.2009,"longitude":106.8451}`, world.BudiID)},
+		"gate": {
+			secret, fmt.Sprintf(`{"user_id":%d,"type":"in","latitude":-6.2009,"longitude":106.8451}`, world.BudiID),
+		},
 	} {
 		body := bytes.NewReader([]byte(c.body))
 		r := httptest.NewRequest(http.MethodPost, "/api/v1/checkins", body)

@@ -14,7 +14,8 @@ func TestManyReviewsAreDecidedByOneRequestThatMayBeRepeated(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	s.SetClock(world.Tuesday, "08:30")
-	ani, budi, own := s.Claim(world.AniID, "06:55", ""), s.Claim(world.BudiID, "06:50", ""), s.Claim(world.AdminID, "06:57", "")
+	ani, budi, own := s.Claim(world.AniID, "06:55", ""), s.Claim(world.BudiID, "06:50", ""), s.Claim(world.AdminID,
+		"06:57", "")
 	world.WantParts(t, string(s.Must(world.AdminID, "GET /outages", "").Bytes),
 		fmt.Sprintf(`"first_claimed_at":"2026-11-23T23:50:00.000Z","last_claimed_at":"2026-11-23T23:55:00.000Z",`+
 			`"last_received_at":"2026-11-24T01:30:00.000Z","others":0,"seqs":[%v,%v]`, budi, ani))
@@ -34,7 +35,8 @@ func TestManyReviewsAreDecidedByOneRequestThatMayBeRepeated(t *testing.T) {
 	s.Want(s.Send(world.AdminID, "POST /reviews", body, "Idempotency-Key", world.Key1), http.StatusServiceUnavailable, "unknown_outcome")
 	s.Node.Set(func(n *world.FakeNode) { n.OnPropose = nil })
 	s.Must(world.AdminID, fmt.Sprint("POST /reviews/", budi), `{"decision":"reject"}`)
-	world.WantParts(t, string(s.Must(world.AdminID, "POST /reviews", body, "Idempotency-Key", world.Key1).Bytes), fmt.Sprintf(`"missed":[%v,%v]`, own, budi))
+	world.WantParts(t, string(s.Must(world.AdminID, "POST /reviews", body, "Idempotency-Key", world.Key1).Bytes),
+		fmt.Sprintf(`"missed":[%v,%v]`, own, budi))
 	s.WantOpen(own)
 	if got := s.DayMarks("group_id=1&date=" + world.Tuesday); got != "present, absent" {
 		t.Errorf("letters: %s", got)

@@ -43,7 +43,8 @@ func TestQueueView(t *testing.T) {
 	if n2, _ := nodes[1].(map[string]any); n2["error"] != "out of reach" || n2["empty_in_s"] != nil {
 		t.Errorf("n2: %v", n2)
 	}
-	if f, _ := failed[0].(map[string]any); f["id"] != "n1/17" || f["key"] != world.QueuedKey || f["received_at"] == nil {
+	if f, _ := failed[0].(map[string]any); f["id"] != "n1/17" || f["key"] != world.QueuedKey ||
+		f["received_at"] == nil {
 		t.Errorf("failed: %v", f)
 	}
 	for _, who := range []int{world.AniID, world.TeacherID} {
@@ -83,7 +84,8 @@ func TestQueueActions(t *testing.T) {
 		}
 	}
 	d.Gone = "n2"
-	if r := w.Do(world.AdminID, "POST", "/api/v1/queue/retry", `{"all":true}`); fmt.Sprint(r.At("not_asked")) != "[n2]" {
+	if r := w.Do(world.AdminID, "POST", "/api/v1/queue/retry",
+		`{"all":true}`); fmt.Sprint(r.At("not_asked")) != "[n2]" {
 		t.Errorf("a node that does not answer: %s", r.Bytes)
 	}
 	d.Actions = nil
@@ -109,7 +111,8 @@ func TestRetryingAllReportsAnUnavailableRedis(t *testing.T) {
 	t.Parallel()
 	w, b := newBacklogWorld(t)
 	b.RedisError, b.Gone = "WRONGPASS", backlog.Redis
-	if r := w.Do(world.AdminID, "POST", "/api/v1/queue/retry", `{"all":true}`); fmt.Sprint(r.At("not_asked")) != "[redis]" {
+	if r := w.Do(world.AdminID, "POST", "/api/v1/queue/retry",
+		`{"all":true}`); fmt.Sprint(r.At("not_asked")) != "[redis]" {
 		t.Errorf("got %s", r.Bytes)
 	}
 }

@@ -73,7 +73,8 @@ func TestInvalidInputIsNotProposed(t *testing.T) {
 		{name: "demo: node", path: "/api/v1/demo/n9/kill", header: []string{"Authorization", "Bearer " + w.TokenOf(world.AdminID)}, status: 404, code: "not_found"},
 	}
 	for _, c := range []struct{ name, body, field string }{
-		{"empty", ``, ""}, {"blank", `  `, ""}, {"malformed", `{"type":"in"`, ""}, {"trailing", world.CheckInBody + `x`, ""},
+		{"empty", ``, ""}, {"blank", `  `, ""}, {"malformed", `{"type":"in"`, ""},
+		{"trailing", world.CheckInBody + `x`, ""},
 		{"two", world.CheckInBody + world.CheckInBody, ""}, {"array", `[]`, ""}, {"string", `"in"`, ""}, {"null", `null`, ""}, {"number", `7`, ""},
 		{"invalid UTF-8", "{\"type\":\"in\",\"\xff\":1}", ""}, {"invalid UTF-8 in a string", "{\"type\":\"\xc3\x28\"}", ""},
 		{"byte order mark", "\ufeff" + world.CheckInBody, ""}, {"comment", `{"type":"in"} // yes`, ""}, {"single quotes", `{'type':'in'}`, ""},

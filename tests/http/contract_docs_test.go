@@ -24,5 +24,6 @@ func TestKeyOfTheDocumentedCheckInIsAccepted(t *testing.T) {
 		t.Fatalf("%q: %v: %s", line, err, key)
 	}
 	w := world.New(t)
-	w.Want(w.Do(world.AniID, "POST", "/api/v1/checkins", world.CheckInBody, "Idempotency-Key", string(key)), http.StatusCreated, "")
+	w.Want(w.Do(world.AniID, "POST", "/api/v1/checkins", world.CheckInBody, "Idempotency-Key", string(key)),
+		http.StatusCreated, "")
 }

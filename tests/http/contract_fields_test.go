@@ -17,7 +17,8 @@ func TestContractForbidsFurtherFieldsOnlyInRequests(t *testing.T) {
 			if schema["additionalProperties"] == false {
 				t.Errorf("%s forbids further fields in a response", name)
 			}
-			if choice, ok := schema["oneOf"].([]any); ok && (len(choice) != 2 || world.Lookup(choice[1], "type") != "null") {
+			if choice, ok := schema["oneOf"].([]any); ok && (len(choice) != 2 ||
+				world.Lookup(choice[1], "type") != "null") {
 				t.Errorf("%s has a oneOf whose alternatives may overlap: use anyOf", name)
 			}
 			if ref, ok := schema["$ref"].(string); ok && !visited[ref] {

@@ -28,7 +28,8 @@ func freshToken(w *world.World, t *testing.T, user uint64) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return world.SignToken(bytes.Repeat([]byte{7}, 32), user, epoch, global, time.Date(9000, 1, 1, 0, 0, 0, 0, time.UTC))
+	return world.SignToken(bytes.Repeat([]byte{7}, 32), user, epoch, global,
+		time.Date(9000, 1, 1, 0, 0, 0, 0, time.UTC))
 }
 
 // decidedStatuses are the statuses of refusals that the state machine may have decided.

@@ -180,7 +180,8 @@ func TestContractIsOpenAPI(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	t.Logf("contract: %d operations, %d schemas", len(ids), len(world.Object(world.Lookup(l.Doc, "components", "schemas"))))
+	t.Logf("contract: %d operations, %d schemas", len(ids),
+		len(world.Object(world.Lookup(l.Doc, "components", "schemas"))))
 }
 
 // TestExamplesMatchTheirSchemas checks the written and the generated examples of all bodies.

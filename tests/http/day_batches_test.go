@@ -19,8 +19,10 @@ func TestBatchIsCreatedChangedAndDeletedOnce(t *testing.T) {
 		`"reason":"official_travel","from":"","until":"","state":"approved","text":"museum",` +
 		`"continuous":false,"yields":true}`
 	created := s.Must(world.TeacherID, "POST /note-batches", create, "Idempotency-Key", world.Key1)
-	world.WantParts(t, string(created.Bytes), `{"id":1,"notes":[{"id":1,`, `"user_id":4`, `"until":"10:00","batch_id":1}]}`)
-	world.WantParts(t, string(s.Must(world.TeacherID, "GET /days?user_id=4", "").Bytes), `"on_leave"`, `"leave_minutes":180`)
+	world.WantParts(t, string(created.Bytes), `{"id":1,"notes":[{"id":1,`, `"user_id":4`,
+		`"until":"10:00","batch_id":1}]}`)
+	world.WantParts(t, string(s.Must(world.TeacherID, "GET /days?user_id=4", "").Bytes), `"on_leave"`,
+		`"leave_minutes":180`)
 	changed := s.Must(world.TeacherID, "PATCH /note-batches/1", change, "Idempotency-Key", world.Key2)
 	s.WantDayMarks(world.BudiID, world.Monday, "on_duty")
 
@@ -33,8 +35,10 @@ func TestBatchIsCreatedChangedAndDeletedOnce(t *testing.T) {
 
 	s.Must(world.AdminID, "POST /groups/1/join", `{"users":[5],"since":"2026-11-23"}`)
 	before := s.Node.Proposals()
-	if !bytes.Equal(s.Must(world.TeacherID, "POST /note-batches", create, "Idempotency-Key", world.Key1).Bytes, created.Bytes) ||
-		!bytes.Equal(s.Must(world.TeacherID, "PATCH /note-batches/1", change, "Idempotency-Key", world.Key2).Bytes, changed.Bytes) {
+	if !bytes.Equal(s.Must(world.TeacherID, "POST /note-batches", create, "Idempotency-Key", world.Key1).Bytes,
+		created.Bytes) ||
+		!bytes.Equal(s.Must(world.TeacherID, "PATCH /note-batches/1", change, "Idempotency-Key", world.Key2).Bytes,
+			changed.Bytes) {
 		t.Error("a retry has another response")
 	}
 	s.Must(world.TeacherID, "DELETE /note-batches/1", "", "Idempotency-Key", world.Key3)
@@ -106,7 +110,8 @@ func TestTeacherMovesTheEndOfAnOldNoteOnlyWithinTheDaysOfTheirOwn(t *testing.T) 
 	change(`{"last":"2026-12-04"}`, "")
 	change(`{"last":"2026-11-30"}`, "")
 
-	s.Must(world.AdminID, "POST /note-batches", `{"group_ids":[1],"first":"2026-11-20","code":"on_duty","text":"lomba"}`)
+	s.Must(world.AdminID, "POST /note-batches",
+		`{"group_ids":[1],"first":"2026-11-20","code":"on_duty","text":"lomba"}`)
 	world.WantParts(t, string(s.Must(world.AdminID, "GET /recap?group_id=1&month=2026-11", "").Bytes), `"revision":2`)
 	s.Want(s.Send(world.TeacherID, "PATCH /note-batches/2", `{"state":"withdrawn"}`), http.StatusForbidden, "")
 }

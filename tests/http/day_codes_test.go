@@ -27,7 +27,8 @@ func TestAttendanceCodeScenarios(t *testing.T) {
 			in("09:05"), asOf("07:00", "late 125"),
 		},
 		"out 11:00 on Friday and on Monday": {
-			world.Gate("in", world.Friday, "06:50"), world.Gate("out", world.Friday, "11:00"), world.Expect(world.Friday, "present"),
+			world.Gate("in", world.Friday, "06:50"), world.Gate("out", world.Friday, "11:00"),
+			world.Expect(world.Friday, "present"),
 			in("06:50"), world.Gate("out", world.Monday, "11:00"), is("present -195 left_early"),
 		},
 		"start moved afterwards from that Monday": {
@@ -36,17 +37,21 @@ func TestAttendanceCodeScenarios(t *testing.T) {
 			world.Enter("DELETE /schedules/1/versions/"+world.Monday, ""), is("late 25"),
 		},
 		"night shift, then an afternoon": {
-			world.HoursOn(world.Monday, `[{"start":"18:00","end":"31:00"}]`), world.HoursOn(world.Tuesday, `[{"start":"14:00","end":"20:00"}]`),
+			world.HoursOn(world.Monday, `[{"start":"18:00","end":"31:00"}]`),
+			world.HoursOn(world.Tuesday, `[{"start":"14:00","end":"20:00"}]`),
 			in("18:00"), world.Gate("out", world.Tuesday, "06:00"), is("present -60 left_early"),
-			world.Gate("out", world.Tuesday, "07:10"), world.Gate("in", world.Tuesday, "13:55"), is("present"), world.Expect(world.Tuesday, "present"),
+			world.Gate("out", world.Tuesday, "07:10"), world.Gate("in", world.Tuesday, "13:55"), is("present"),
+			world.Expect(world.Tuesday, "present"),
 		},
 		"two sessions": {
-			world.HoursOn(world.Monday, world.SplitDay), in("06:55"), is("present/" + world.Unknown), in("13:20"), is("present/late 20"),
+			world.HoursOn(world.Monday, world.SplitDay), in("06:55"), is("present/" + world.Unknown), in("13:20"),
+			is("present/late 20"),
 		},
 		"flood, with a tolerance of 45": {
 			in("07:46"), world.HoursOn(world.Monday, `[{"start":"07:00","tolerance":45,"end":"14:15"}]`), is("late 46"),
 			func(s world.School) {
-				s.Want(s.Send(world.DeviceID, "POST /checkins", world.Offline("in", world.Monday, "07:45")), http.StatusConflict, "")
+				s.Want(s.Send(world.DeviceID, "POST /checkins", world.Offline("in", world.Monday, "07:45")),
+					http.StatusConflict, "")
 			},
 			is("present"), in("07:25"), is("present"),
 		},
@@ -62,7 +67,8 @@ func TestAttendanceCodeScenarios(t *testing.T) {
 			world.Enter("PATCH /special-days/1", `{"groups":[2]}`), is(world.BothUnknown),
 		},
 		"person before group before site": {
-			world.Enter("POST /schedules", `{"name":"Siang",`+world.WeekFrom(world.Monday, world.LaterDay)+`}`), in("07:25"),
+			world.Enter("POST /schedules", `{"name":"Siang",`+world.WeekFrom(world.Monday, world.LaterDay)+`}`),
+			in("07:25"),
 			world.Enter("POST /assignments", `{"user_id":3,"schedule_id":1,"since":"2026-11-01"}`),
 			world.Enter("POST /assignments", `{"group_id":1,"schedule_id":2,"since":"2026-11-02"}`), is("late 25"),
 			world.Enter("PATCH /assignments/2", `{"until":"2026-11-23"}`), is("present"),
@@ -85,22 +91,26 @@ func TestDaysHaveTimesAndTheNextChange(t *testing.T) {
 	world.Gate("in", world.Monday, "06:55")(s)
 	world.Gate("in", "2026-11-22", "09:00")(s)
 	r := s.Must(world.TeacherID, "GET /days", "")
-	world.WantParts(t, string(r.Bytes), `{"items":[{"user_id":3,"date":"2026-11-23","sessions":[{"code":"present","late_minutes":0,`+
-		`"left_early_minutes":0,"flags":["offline"],"arrived_at":"2026-11-22T23:55:00.000Z","left_at":null}],"next_change_at":null},`)
+	world.WantParts(t, string(r.Bytes),
+		`{"items":[{"user_id":3,"date":"2026-11-23","sessions":[{"code":"present","late_minutes":0,`+
+			`"left_early_minutes":0,"flags":["offline"],"arrived_at":"2026-11-22T23:55:00.000Z","left_at":null}],"next_change_at":null},`)
 	if r.Doc["next_change_at"] != "2026-11-23T01:00:00.000Z" {
 		t.Errorf("before 08:00: %s", r.Bytes)
 	}
 	s.SetClock(world.Monday, "18:16")
-	if r := s.Must(world.TeacherID, "GET /days", ""); r.Doc["next_change_at"] != nil || !bytes.Contains(r.Bytes, []byte("no_check_out")) {
+	if r := s.Must(world.TeacherID, "GET /days", ""); r.Doc["next_change_at"] != nil ||
+		!bytes.Contains(r.Bytes, []byte("no_check_out")) {
 		t.Errorf("in the evening: %s", r.Bytes)
 	}
-	world.WantParts(t, string(s.Must(world.AniID, "GET /days?date=2026-11-22", "").Bytes), "no_school", "2026-11-22T02:00:00.000Z")
+	world.WantParts(t, string(s.Must(world.AniID, "GET /days?date=2026-11-22", "").Bytes), "no_school",
+		"2026-11-22T02:00:00.000Z")
 }
 
 func TestPupilWhoMovesHasDaysInBothClasses(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
-	s.Must(world.AdminID, "PATCH /schedules/1", `{"since":"2026-11-01","week":[`+strings.Repeat(world.UsualDay+",", 5)+`[],[]]}`)
+	s.Must(world.AdminID, "PATCH /schedules/1",
+		`{"since":"2026-11-01","week":[`+strings.Repeat(world.UsualDay+",", 5)+`[],[]]}`)
 	s.Must(world.AdminID, "POST /groups/2/join", `{"users":[3],"since":"2026-11-16"}`)
 	s.SetClock("2026-12-01", "07:00")
 	for group, want := range map[string]int{"1": 10, "2": 11} {
@@ -172,7 +182,8 @@ func TestBufferedCheckInsAreDecidedAtTheirOwnTime(t *testing.T) {
 		s.Want(r, c.status, "")
 		world.WantParts(t, string(r.Bytes), c.want)
 	}
-	if got := world.IDs(s.Must(world.AdminID, "GET /reviews?all=true", ""), "waits_for"); fmt.Sprint(got) != "[tap tap]" {
+	if got := world.IDs(s.Must(world.AdminID, "GET /reviews?all=true", ""),
+		"waits_for"); fmt.Sprint(got) != "[tap tap]" {
 		t.Errorf("reviews: %v", got)
 	}
 }
@@ -189,10 +200,15 @@ func TestClaimNeedsAPersonOnlyIfItWouldChangeAnAttendanceCode(t *testing.T) {
 		"late either way":          {"07:20", "07:40", nil, "late 20", "late 20", world.Unknown},
 		"delivery is no arrival":   {"06:55", "12:55", nil, pending, "present", world.Unknown},
 		"the gate says late":       {"06:55", "12:55", world.Gate("in", world.Monday, "07:40"), "late 40 claim_pending", "present", "late 40"},
-		"the gate says later":      {"07:20", "12:55", world.Gate("in", world.Monday, "07:40"), "late 40", "late 20", "late 40"},
-		"start moved afterwards":   {"06:55", "07:35", world.HoursOn(world.Monday, world.LaterDay), "present", "present", world.Unknown},
+		"the gate says later": {
+			"07:20", "12:55", world.Gate("in", world.Monday, "07:40"), "late 40", "late 20", "late 40",
+		},
+		"start moved afterwards": {
+			"06:55", "07:35", world.HoursOn(world.Monday, world.LaterDay), "present", "present", world.Unknown,
+		},
 		"delivered for session 2": {
-			"06:55", "12:55", world.HoursOn(world.Monday, world.SplitDay), pending + "/" + world.Unknown, "present/" + world.Unknown, world.BothUnknown,
+			"06:55", "12:55", world.HoursOn(world.Monday, world.SplitDay), pending + "/" + world.Unknown,
+			"present/" + world.Unknown, world.BothUnknown,
 		},
 	} {
 		for decision, want := range map[string]string{"accept": c.accepted, "reject": c.rejected} {

@@ -80,8 +80,9 @@ func TestFormAndAPIGiveTheSameFact(t *testing.T) {
 		},
 		"a note with hours": {
 			who: world.TeacherID, collection: "/notes",
-			page:    day + "/notes",
-			form:    world.OtherDates + "first=2026-11-23&last=&session=&code=excused&from=9.00&until=10:00&text=dokter",
+			page: day + "/notes",
+			form: world.OtherDates +
+				"first=2026-11-23&last=&session=&code=excused&from=9.00&until=10:00&text=dokter",
 			request: "POST /notes",
 			body: `{"user_id":3,"first":"2026-11-23","code":"excused",` +
 				`"from":"09:00","until":"10:00","text":"dokter"}`,

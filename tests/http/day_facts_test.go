@@ -58,7 +58,8 @@ func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
 			`"name":"B","shape":"polygon","corners":` + world.Triangle + `}`,
 		},
 		{
-			"/places", `{"name":"A","corners":` + world.Triangle + `}`, `{"latitude":-6.2,"longitude":106.8,"radius_m":10}`,
+			"/places", `{"name":"A","corners":` + world.Triangle + `}`,
+			`{"latitude":-6.2,"longitude":106.8,"radius_m":10}`,
 			`"name":"A","shape":"circle","latitude":-6.2,"longitude":106.8,"radius_m":10}`,
 		},
 	} {
@@ -73,8 +74,10 @@ func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
 		world.WantParts(t, string(s.Must(world.AdminID, "GET /logs?event_type=fact.deleted", "").Bytes), c.want)
 
 		before := s.Node.Proposals()
-		if !bytes.Equal(s.Must(world.AdminID, "POST "+c.path, c.create, "Idempotency-Key", world.Key1).Bytes, created.Bytes) ||
-			!bytes.Equal(s.Must(world.AdminID, "PATCH "+path, c.change, "Idempotency-Key", world.Key2).Bytes, changed.Bytes) {
+		if !bytes.Equal(s.Must(world.AdminID, "POST "+c.path, c.create, "Idempotency-Key", world.Key1).Bytes,
+			created.Bytes) ||
+			!bytes.Equal(s.Must(world.AdminID, "PATCH "+path, c.change, "Idempotency-Key", world.Key2).Bytes,
+				changed.Bytes) {
 			t.Errorf("%s: a retry has another response", c.path)
 		}
 		s.Must(world.AdminID, "DELETE "+path, "", "Idempotency-Key", world.Key3)
@@ -103,7 +106,10 @@ func TestWhoMayEnterWhichFact(t *testing.T) {
 	}{
 		{"a pupil requests", world.AniID, "POST /notes", note(world.AniID, world.Monday, ""), ""},
 		{"but no duty", world.AniID, "POST /notes", `{"first":"2026-11-23","code":"on_duty"}`, "forbidden"},
-		{"and nothing approved", world.AniID, "POST /notes", note(world.AniID, world.Monday, `,"state":"approved"`), "own_case"},
+		{
+			"and nothing approved", world.AniID, "POST /notes", note(world.AniID, world.Monday, `,"state":"approved"`),
+			"own_case",
+		},
 		{"cannot approve", world.AniID, "PATCH /notes/1", approve, "own_case"},
 		{"cannot extend", world.AniID, "PATCH /notes/1", `{"last":"2026-12-23"}`, "forbidden"},
 		{"withdraws", world.AniID, "PATCH /notes/1", withdraw, ""},
@@ -119,7 +125,10 @@ func TestWhoMayEnterWhichFact(t *testing.T) {
 		{"of 7 days ago", world.TeacherID, "POST /corrections", fix(world.AniID, "2026-11-16"), ""},
 		{"of 8 days ago", world.TeacherID, "POST /corrections", fix(world.AniID, "2026-11-15"), "forbidden"},
 		{"of tomorrow", world.TeacherID, "POST /corrections", fix(world.AniID, world.Tuesday), "forbidden"},
-		{"of the teacher's own day", world.TeacherID, "POST /corrections", fix(world.TeacherID, world.Monday), "own_case"},
+		{
+			"of the teacher's own day", world.TeacherID, "POST /corrections", fix(world.TeacherID, world.Monday),
+			"own_case",
+		},
 		{"of the admin's own day", world.AdminID, "POST /corrections", fix(world.AdminID, world.Monday), "own_case"},
 		{"an admin requests", world.AdminID, "POST /notes", note(world.AdminID, world.Monday, ""), ""},
 		{"and cannot approve either", world.AdminID, "PATCH /notes/3", approve, "own_case"},
@@ -153,7 +162,8 @@ func TestChangeOfAFactThatWasChangedMeanwhileIsRefused(t *testing.T) {
 		}
 	})
 	for range 2 {
-		r := s.Send(world.AdminID, "PATCH /schedules/1", `{`+world.WeekFrom(world.Monday, world.LaterDay)+`}`, "Idempotency-Key", world.Key1)
+		r := s.Send(world.AdminID, "PATCH /schedules/1", `{`+world.WeekFrom(world.Monday, world.LaterDay)+`}`,
+			"Idempotency-Key", world.Key1)
 		s.Want(r, http.StatusConflict, "fact_changed")
 	}
 }
@@ -190,7 +200,8 @@ func TestInvalidFactsNameTheirFieldOrReason(t *testing.T) {
 			"is after out",
 		},
 	} {
-		if r := s.Send(world.AdminID, c[0], c[1]); r.StatusCode/100 != 4 || !bytes.Contains(r.Bytes, []byte(`:"`+c[2]+`"`)) {
+		if r := s.Send(world.AdminID, c[0], c[1]); r.StatusCode/100 != 4 ||
+			!bytes.Contains(r.Bytes, []byte(`:"`+c[2]+`"`)) {
 			t.Errorf("%s %s: want %s: %s", c[0], c[1], c[2], r.Bytes)
 		}
 	}

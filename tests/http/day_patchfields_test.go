@@ -10,7 +10,8 @@ import (
 func TestEndsOfSpecialHoursCanBeChanged(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
-	s.Must(world.AdminID, "POST /special-days", `{"name":"Ramadan","first":"2026-12-07","last":"2026-12-18","kind":"hours",
+	s.Must(world.AdminID, "POST /special-days",
+		`{"name":"Ramadan","first":"2026-12-07","last":"2026-12-18","kind":"hours",
 		"sessions":[{"start":"07:30","end":"13:45"}]}`)
 
 	const ends = `"ends":[null,null,null,null,"11:00",null,null]`

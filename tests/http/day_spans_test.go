@@ -19,7 +19,8 @@ func TestHoursOfTheAPIApplyOnEachDayUnlessTheyAreContinuous(t *testing.T) {
 
 	s = world.NewSchool(t)
 	s.Must(world.TeacherID, "POST /notes", note+`,"continuous":false,"yields":false}`)
-	s.Form(world.TeacherID, world.AniToday+"/notes", world.OtherDates+"code=sick&from=11:00&continuous=true&first="+world.Monday,
+	s.Form(world.TeacherID, world.AniToday+"/notes",
+		world.OtherDates+"code=sick&from=11:00&continuous=true&first="+world.Monday,
 		http.StatusSeeOther)
 	world.WantAbsent(t, string(s.Must(world.TeacherID, "GET /notes", "").Bytes), "continuous", "yields")
 }

@@ -15,7 +15,8 @@ func TestRollCallIsUndoneThroughTheAPI(t *testing.T) {
 	s := world.NewSchool(t)
 	s.SetClock(world.Tuesday, "09:00")
 	path := fmt.Sprintf("/events/%v/undo", s.Must(world.TeacherID, "POST /roll-calls", world.WrongRollCall).At("seq"))
-	world.WantParts(t, string(s.Must(world.TeacherID, "GET "+path+"?consistency=strong&min_index=1&max_stale_ms=9000", "").Bytes),
+	world.WantParts(t,
+		string(s.Must(world.TeacherID, "GET "+path+"?consistency=strong&min_index=1&max_stale_ms=9000", "").Bytes),
 		`"kind":"roll_call","principal":"user:2"`, `"undone":false`, `{"what":"note","user_id":3,"stays":false}`)
 	s.WantDayMarks(world.AniID, world.Monday, "sick")
 
@@ -26,12 +27,14 @@ func TestRollCallIsUndoneThroughTheAPI(t *testing.T) {
 	s.Want(s.Send(world.AdminID, "POST /events/1/undo", ""), http.StatusNotFound, "not_found")
 }
 
-// rotateClasses moves each class of a school from world.NewBulkSchool to the next one, as one import. It returns a seq of
-// that act.
+// rotateClasses moves each class of a school from world.NewBulkSchool to the next one, as one import. It returns a seq
+// of that act.
 func rotateClasses(s world.School, name string) (seq uint64) {
 	s.T.Helper()
 	for class := range uint64(world.BulkClasses) {
-		join := attendance.Join{GroupID: 3 + (class+1)%world.BulkClasses, DayRange: (world.FirstOfNovember + 2).Onwards()}
+		join := attendance.Join{
+			GroupID: 3 + (class+1)%world.BulkClasses, DayRange: (world.FirstOfNovember + 2).Onwards(),
+		}
 		for i := range uint64(world.BulkClassSize) {
 			join.Users = append(join.Users, world.FirstPupil+class*world.BulkClassSize+i)
 		}

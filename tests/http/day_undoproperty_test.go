@@ -130,7 +130,8 @@ func (p *schoolPair) at(clock string) {
 		o.Node.SetUp(p.t, attendance.BeginDay{})
 		for id := world.AdminID; id < pairFirstPupil+pairPupils; id++ {
 			epoch := o.StoredUser(uint64(id)).SignInEpoch
-			o.Token[id] = world.SignToken(bytes.Repeat([]byte{7}, 32), uint64(id), epoch, 0, o.Clock.Now().AddDate(0, 0, 1))
+			o.Token[id] = world.SignToken(bytes.Repeat([]byte{7}, 32), uint64(id), epoch, 0,
+				o.Clock.Now().AddDate(0, 0, 1))
 		}
 	}
 }
@@ -193,9 +194,11 @@ func (p *schoolPair) liveDay(except []int) {
 	for _, id := range pupils {
 		switch p.IntN(4) {
 		case 0:
-			p.both(world.AdminID, "POST /notes", `{"user_id":%d,"first":%q,"last":%q,"code":"sick"}`, id, p.today, p.today+1)
+			p.both(world.AdminID, "POST /notes", `{"user_id":%d,"first":%q,"last":%q,"code":"sick"}`, id, p.today,
+				p.today+1)
 		case 1:
-			p.both(world.AdminID, "POST /corrections", `{"user_id":%d,"date":%q,"code":"excused","reason":"x"}`, id, p.today)
+			p.both(world.AdminID, "POST /corrections", `{"user_id":%d,"date":%q,"code":"excused","reason":"x"}`, id,
+				p.today)
 		}
 	}
 }

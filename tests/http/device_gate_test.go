@@ -16,8 +16,10 @@ func TestCardLinkedOnALaterDayWaitsForAPerson(t *testing.T) {
 	if r.Doc["status"] != "review" || r.Doc["reason"] != "unknown_card" {
 		t.Fatalf("unknown card: %s", r.Bytes)
 	}
-	world.WantParts(t, string(s.Must(world.AdminID, "GET /reviews?all=true", "").Bytes), `"user_id":0,"card":"`+world.AniCard)
-	world.WantParts(t, string(s.Must(world.AdminID, "GET /reviews", "").Bytes)+"|"+string(s.Must(world.TeacherID, "GET /reviews?all=true", "").Bytes),
+	world.WantParts(t, string(s.Must(world.AdminID, "GET /reviews?all=true", "").Bytes),
+		`"user_id":0,"card":"`+world.AniCard)
+	world.WantParts(t, string(s.Must(world.AdminID, "GET /reviews", "").Bytes)+"|"+
+		string(s.Must(world.TeacherID, "GET /reviews?all=true", "").Bytes),
 		`{"items":[]`, `|{"items":[]`)
 
 	s.SetClock(world.Tuesday, "07:00")

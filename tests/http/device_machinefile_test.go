@@ -33,10 +33,12 @@ func TestLineOfAFileCountsOnceByAnyWay(t *testing.T) {
 		return w.Do(world.AdminID, "POST", world.BundlePath+"/files", world.OnlyFile(file),
 			"Content-Type", world.UploadMedia, "Accept-Language", "en")
 	}
-	world.WantParts(t, world.WordsOf(string(post("name\nAni\n").Bytes)), "has no line with a PIN and a time", "reports do not work")
+	world.WantParts(t, world.WordsOf(string(post("name\nAni\n").Bytes)), "has no line with a PIN and a time",
+		"reports do not work")
 	preview := post(w.AGL()).Header.Get("Location")
 	w.WantChange(w.Work, world.Counts{})
-	world.WantParts(t, world.WordsOf(w.Page(world.AdminID, preview)), "Nothing is stored yet", "Counted 1", "Already known 1",
+	world.WantParts(t, world.WordsOf(w.Page(world.AdminID, preview)), "Nothing is stored yet", "Counted 1",
+		"Already known 1",
 		"Waiting 3")
 	w.WantChange(func() {
 		w.Form(world.AdminID, preview, "apply=on", http.StatusSeeOther)

@@ -98,7 +98,8 @@ func TestLinesOfAFastClockAreCorrectedAndCountOnce(t *testing.T) {
 	w.WantWords("Its last check-in arrived 30 minutes after its time")
 	w.TouchAt(world.Tuesday, "09:00", "14")
 	w.UploadLines()
-	world.WantAbsent(t, w.Page(world.AdminID, world.BundlePath), texttest.Phrase(t, "machine.slow", "its clock is slow"))
+	world.WantAbsent(t, w.Page(world.AdminID, world.BundlePath),
+		texttest.Phrase(t, "machine.slow", "its clock is slow"))
 }
 
 // statusFrom returns the status of a request that a trusted proxy forwards from an address.

@@ -35,12 +35,14 @@ func TestAcceptedBundleCountsAtItsOwnTimes(t *testing.T) {
 	var job world.Reply
 	w.WantChange(func() {
 		job = w.Must(world.AdminID, "POST /machines/2/bundle", `{"decision":"accept","since":"2026-11-03"}`)
-		w.Want(w.Send(world.AdminID, "POST /machines/2/bundle", `{"decision":"discard"}`), http.StatusConflict, "not_now")
+		w.Want(w.Send(world.AdminID, "POST /machines/2/bundle", `{"decision":"discard"}`), http.StatusConflict,
+			"not_now")
 		world.WantAbsent(t, w.Page(world.AdminID, world.BundlePath), texttest.English(t, "bundle.discard"))
 		w.Work()
 		w.Work() // a job may run twice
 	}, world.Counts{Events: 4, Records: 2, Waiting: 5})
-	world.WantParts(t, string(w.Get(world.AdminID, fmt.Sprint(job.Doc["status_url"], "/result")).Bytes), `{"waiting":5}`)
+	world.WantParts(t, string(w.Get(world.AdminID, fmt.Sprint(job.Doc["status_url"], "/result")).Bytes),
+		`{"waiting":5}`)
 	w.WantAni("2026-11-09", "late 25")
 	w.WantAni("2026-11-02", world.Unknown)
 
@@ -49,7 +51,8 @@ func TestAcceptedBundleCountsAtItsOwnTimes(t *testing.T) {
 		w.Press(world.AdminID, world.BundlePath, "accept")
 		w.Work()
 	}, world.Counts{Events: 3, Records: 2, Waiting: 3})
-	world.WantParts(t, string(w.Must(world.AdminID, "GET /logs", "").Bytes), "machine.bundle_accepted", `"by_machine":true`)
+	world.WantParts(t, string(w.Must(world.AdminID, "GET /logs", "").Bytes), "machine.bundle_accepted",
+		`"by_machine":true`)
 	w.WantNoProposal()
 }
 
@@ -67,7 +70,8 @@ func TestDecisionLeavesLinesThatArrivedAfterThePage(t *testing.T) {
 		w.Work()
 	}, world.Counts{Events: 1, Waiting: 1})
 	w.Want(w.Send(world.AdminID, "POST /machines/1/bundle", `{"decision":"discard"}`), http.StatusNotFound, "not_found")
-	w.Want(w.Send(world.AdminID, "POST /machines/2/bundle", `{"decision":"drop"}`), http.StatusBadRequest, "invalid_body")
+	w.Want(w.Send(world.AdminID, "POST /machines/2/bundle", `{"decision":"drop"}`), http.StatusBadRequest,
+		"invalid_body")
 }
 
 func TestScheduleOfTheHolderDecidesTheDirection(t *testing.T) {

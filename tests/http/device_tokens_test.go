@@ -26,7 +26,8 @@ func TestTokens(t *testing.T) {
 		t.Errorf("token: %s", r.Bytes)
 	}
 	// Only the first response has the secret: neither the list nor a replay does.
-	again := doWithKey(w, world.AdminID, "POST", "/api/v1/tokens", world.Key1, `{"name":"Gerbang timur","groups":[2,1]}`)
+	again := doWithKey(w, world.AdminID, "POST", "/api/v1/tokens", world.Key1,
+		`{"name":"Gerbang timur","groups":[2,1]}`)
 	w.Want(again, http.StatusCreated, "")
 	if again.Doc["id"] != r.Doc["id"] || again.Doc["token"] != nil || again.Header.Get("Idempotency-Replayed") != "true" {
 		t.Errorf("replay: %s", again.Bytes)
@@ -181,7 +182,10 @@ func TestDeviceLosesPermissionsAtOnce(t *testing.T) {
 		{"new secret", func(n *world.FakeNode) {
 			n.SetUp(t, attendance.PutToken{TokenID: 1, Name: "Gate", Hash: otherHash[:]})
 		}, http.StatusUnauthorized, http.StatusCreated},
-		{"state replaced", func(n *world.FakeNode) { n.ReplaceState(t) }, http.StatusUnauthorized, http.StatusUnauthorized},
+		{
+			"state replaced", func(n *world.FakeNode) { n.ReplaceState(t) }, http.StatusUnauthorized,
+			http.StatusUnauthorized,
+		},
 	} {
 		for _, during := range []bool{false, true} {
 			t.Run(fmt.Sprintf("%s/during=%v", c.name, during), func(t *testing.T) {

@@ -22,8 +22,10 @@ func TestHomeroomTeacherDecidesForEachPupilOfHerClass(t *testing.T) {
 	page := s.Page(world.TeacherID, "/desk/messages")
 	world.WantParts(t, page, `href="/people/4/guardians">Correct the number`)
 	world.WantAbsent(t, page, "Citra")
-	s.Want(s.Send(world.TeacherID, "POST /notices/answer", world.AnswerAbout(world.CitraID, "send")), http.StatusForbidden, "forbidden")
-	s.Want(s.Send(world.TeacherID, "POST /notices/answer", world.AnswerAbout(world.AniID, "x")), http.StatusBadRequest, "invalid_body")
+	s.Want(s.Send(world.TeacherID, "POST /notices/answer", world.AnswerAbout(world.CitraID, "send")),
+		http.StatusForbidden, "forbidden")
+	s.Want(s.Send(world.TeacherID, "POST /notices/answer", world.AnswerAbout(world.AniID, "x")), http.StatusBadRequest,
+		"invalid_body")
 
 	path, body := s.ButtonOf(page, "send")
 	s.Form(world.TeacherID, path, body, http.StatusSeeOther)

@@ -15,11 +15,12 @@ func TestGatewayIsSetAndTriedThroughTheAPI(t *testing.T) {
 	s, server := world.NewSchool(t), gatewaytest.New(t)
 	s.Want(s.Send(world.AdminID, "PUT /gateway", `{"preset":"other"}`), http.StatusBadRequest, "invalid_body")
 	s.Want(s.Send(world.AdminID, "PUT /gateway", `{"preset":"fonnte"}`), http.StatusBadRequest, "invalid_body")
-	s.Must(world.AdminID, "PUT /gateway", fmt.Sprintf(`{"preset":"fonnte","url":%q,"headers":"A: {token}","token":"s3cret",
+	s.Must(world.AdminID, "PUT /gateway",
+		fmt.Sprintf(`{"preset":"fonnte","url":%q,"headers":"A: {token}","token":"s3cret",
 		"body":"target={phone}&message={text}","private":true,"enabled":true,"lateness":true,"pause_seconds":0,
 		"language":"en","absent_text":"{name}?","late_text":"{name}!","retraction_text":"{name}:\n{status}",
 		"arrivals":true,"sent_home":true}`,
-		server.Endpoint.URL))
+			server.Endpoint.URL))
 	got := string(s.Must(world.AdminID, "GET /gateway", "").Bytes)
 	world.WantParts(t, got, `"enabled":true`, `"pause_seconds":0`, `"retraction_text":"{name}:\n{status}"`)
 	world.WantParts(t, got, `"arrivals":true`, `"sent_home":true`)

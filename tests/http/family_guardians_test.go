@@ -12,7 +12,8 @@ func TestGuardiansAreCreatedChangedAndDeletedOnce(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	created := s.Must(world.TeacherID, "POST /guardians", world.AnisMother, "Idempotency-Key", world.Key1)
-	world.WantParts(t, string(created.Bytes), `"user_id":3,"relation":"mother","name":"Wagiyem","phone":"+6280011112233"}`)
+	world.WantParts(t, string(created.Bytes),
+		`"user_id":3,"relation":"mother","name":"Wagiyem","phone":"+6280011112233"}`)
 	second := s.Must(world.AdminID, "POST /guardians", `{"user_id":3,"phone":"+852 9123 4567"}`)
 	world.WantParts(t, string(second.Bytes), `"relation":"parent","name":"","phone":"+85291234567"}`)
 	s.Must(world.AdminID, "POST /guardians", `{"user_id":5,"name":"Sutarno","phone":"-"}`)

@@ -86,7 +86,9 @@ func TestImportRefusesEachMistypedRow(t *testing.T) {
 func TestImportMovesPeopleOnItsDay(t *testing.T) {
 	t.Parallel()
 	w := world.NewImportWorld(t)
-	w.Node.SetUp(t, attendance.PutGroup{Name: "Pramuka", Kind: attendance.Department, AddMembers: []uint64{world.AniID}})
+	w.Node.SetUp(t, attendance.PutGroup{
+		Name: "Pramuka", Kind: attendance.Department, AddMembers: []uint64{world.AniID},
+	})
 	// The format of an Indonesian spreadsheet.
 	r := w.ImportFile("\ufeffsep=;\r\nNama Lengkap;E-mail;Peran;Kelas;Grup;\r\n"+
 		`"Ani ""Lestari""";ANI@sekolah.test;siswa;x-2;Koor;`+"\r\n"+
@@ -94,7 +96,8 @@ func TestImportMovesPeopleOnItsDay(t *testing.T) {
 		";;;;;\r\n\r\n"+
 		"Budi;budi@sekolah.test", "on="+w.Day(1))
 	w.WantOutcomes(r, "moved name class groups, moved class groups, unchanged")
-	if ani := w.StoredUser(world.AniID); ani.Name != `Ani "Lestari"` || ani.Email != world.Emails[world.AniID] || r.Items[2].Line != 7 {
+	if ani := w.StoredUser(world.AniID); ani.Name != `Ani "Lestari"` || ani.Email != world.Emails[world.AniID] ||
+		r.Items[2].Line != 7 {
 		t.Errorf("Ani is %+v, the report %+v", ani, r)
 	}
 	w.WantMembers(0, "[3 4]", "[5]", "[3]", "[]")
@@ -178,7 +181,8 @@ func TestImportDeactivatesTheMissingOfItsRoles(t *testing.T) {
 	w.Clock.Advance(24 * time.Hour)
 	const query, file = "deactivate_missing=true", "name,email\nAni,ani@sekolah.test\nCitra,citra@sekolah.test\n"
 	w.WantOutcomes(w.ImportFile("name,email\n", query), "")
-	if r := w.ImportFile(file+"Budi,budi.sekolah.test", query); r.KeptActive != 1 || !w.StoredUser(world.BudiID).Active {
+	if r := w.ImportFile(file+"Budi,budi.sekolah.test", query); r.KeptActive != 1 ||
+		!w.StoredUser(world.BudiID).Active {
 		t.Errorf("with a refused row: %+v", r)
 	}
 	w.TokenOf(world.BudiID)
@@ -189,7 +193,8 @@ func TestImportDeactivatesTheMissingOfItsRoles(t *testing.T) {
 	w.WantOutcomes(w.ImportFile(file+"Budi,budi@sekolah.test", query), "unchanged, unchanged, updated active")
 
 	w.WantOutcomes(w.ImportFile("name,nip,role\nDewi,1,teacher\nEka,2,admin", query), "created, created, deactivated")
-	if r := w.ImportFile("name,email\nGuru,guru@sekolah.test", query); r.Errors != 1 || w.StoredUser(world.TeacherID).Active {
+	if r := w.ImportFile("name,email\nGuru,guru@sekolah.test", query); r.Errors != 1 ||
+		w.StoredUser(world.TeacherID).Active {
 		t.Errorf("a file has given a teacher their rights back: %+v", r)
 	}
 }
@@ -394,7 +399,8 @@ func TestImportPageChecksAppliesAndPrints(t *testing.T) {
 		"sudah ada di baris 2", "“bos” bukan siswa")
 	world.WantAbsent(t, page, ` lang="en">`, "pendek")
 	w.WantPage(w.Get(world.AdminID, checked+"/slips"), http.StatusOK, "tidak membuat kata sandi")
-	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/api/v1/jobs/"+world.JobID+"/result"), http.StatusOK), `"file"`)
+	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/api/v1/jobs/"+world.JobID+"/result"), http.StatusOK),
+		`"file"`)
 	if w.Node.Proposals() != 0 {
 		t.Error("the check of a file had an effect")
 	}

@@ -60,11 +60,13 @@ func TestMarksFollowLaterNotesAndCheckIns(t *testing.T) {
 	s.WantMarks(1, "3 excused, 4 absent")
 
 	s.SetClock(world.Monday, "12:00")
-	s.Must(world.DeviceID, "POST /checkins", strings.Replace(world.Offline("in", world.Monday, "06:55"), `:3,`, `:4,`, 1))
+	s.Must(world.DeviceID, "POST /checkins",
+		strings.Replace(world.Offline("in", world.Monday, "06:55"), `:3,`, `:4,`, 1))
 	s.WantMarks(1, "3 excused, 4 skipped")
 
 	club := s.AddDepartment("Pramuka", "4")
-	s.Must(world.AdminID, "POST /lessons", world.LessonBody(fmt.Sprintf(`"group_id":%v,"from":"09:30","late":[4]`, club)))
+	s.Must(world.AdminID, "POST /lessons",
+		world.LessonBody(fmt.Sprintf(`"group_id":%v,"from":"09:30","late":[4]`, club)))
 	s.WantMarks(1, "3 excused, 4 late")
 
 	s.SetIncomplete(incomplete.Queued)
@@ -102,7 +104,8 @@ func TestLessonIsStoredOnce(t *testing.T) {
 	world.WantParts(t, string(r.Bytes), `"lesson_id":1`)
 
 	s.Want(s.Teach(`"present":[4],"from":"08:00","until":"08:45"`), http.StatusCreated, "")
-	s.Want(s.Send(world.SubjectTeacherID, "PATCH /lessons/2", `{"until":"08:46"}`), http.StatusConflict, "lesson_exists")
+	s.Want(s.Send(world.SubjectTeacherID, "PATCH /lessons/2", `{"until":"08:46"}`), http.StatusConflict,
+		"lesson_exists")
 	s.Want(s.Teach(`"group_id":2,"present":[5]`), http.StatusCreated, "")
 	s.Must(world.OtherTeacherID, "POST /lessons", world.LessonBody(`"present":[3]`))
 	s.WantLessons(world.AdminID, "", "2 1 3 4")
@@ -122,7 +125,8 @@ func TestChangeOfALessonKeepsOtherMarks(t *testing.T) {
 	s.Want(s.Send(world.AdminID, "PATCH /lessons/1", change), http.StatusConflict, "fact_changed")
 	s.Want(s.Send(world.AdminID, "PATCH /lessons/1", `{"state":"cancelled"}`), http.StatusBadRequest, "invalid_body")
 
-	r := s.Must(world.AdminID, "PATCH /lessons/1", `{"activity":true,"for_id":0,"teacher_id":8,"subject":"Doa","topic":"x"}`)
+	r := s.Must(world.AdminID, "PATCH /lessons/1",
+		`{"activity":true,"for_id":0,"teacher_id":8,"subject":"Doa","topic":"x"}`)
 	world.WantAbsent(t, string(r.Bytes), `"first"`, `"for_id"`)
 	s.Must(world.AdminID, "PATCH /lessons/1", world.LessonBody(`"present":[],"missing":[],"sick":[3],"excused":[4]`))
 	world.WantParts(t, string(s.Must(world.AdminID, "PATCH /lessons/1", `{"state":"task"}`).Bytes), `"state":"task"`)

@@ -12,7 +12,8 @@ func TestNonTeachingIsAFieldOfTeachersAlone(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	const mark = `"non_teaching":true`
-	world.WantAbsent(t, string(s.Get(world.AdminID, fmt.Sprint("/api/v1/users/", world.TeacherID)).Bytes), "non_teaching")
+	world.WantAbsent(t, string(s.Get(world.AdminID, fmt.Sprint("/api/v1/users/", world.TeacherID)).Bytes),
+		"non_teaching")
 	created := s.Send(world.AdminID, "POST /users", `{"name":"Slamet","role":"teacher",`+mark+`}`)
 	s.Want(created, http.StatusCreated, "")
 	world.WantParts(t, string(created.Bytes), mark)

@@ -42,12 +42,14 @@ func TestPermissionsForLessons(t *testing.T) {
 	for duty, rights := range map[string]string{
 		"front_desk": "rlc ... ... rlc rlc", "principal": "rl. rl. rl. rl. rl.", "counsellor": "rl. rl. rl. rl. rl.",
 	} {
-		id := s.Must(world.AdminID, "POST /duties", fmt.Sprintf(`{"user_id":8,"kind":%q,"first":%q}`, duty, world.Monday)).At("id")
+		id := s.Must(world.AdminID, "POST /duties",
+			fmt.Sprintf(`{"user_id":8,"kind":%q,"first":%q}`, duty, world.Monday)).At("id")
 		want(duty, world.OtherTeacherID, rights)
 		s.Must(world.AdminID, fmt.Sprint("DELETE /duties/", id), "")
 	}
 
-	s.Must(world.AdminID, fmt.Sprintf("POST /groups/%v/join", club), `{"users":[7],"as_teachers":true,"since":"2026-11-23"}`)
+	s.Must(world.AdminID, fmt.Sprintf("POST /groups/%v/join", club),
+		`{"users":[7],"as_teachers":true,"since":"2026-11-23"}`)
 	want("the head of the club", world.SubjectTeacherID, "rlc rlc rl. rlc rlc")
 	for _, change := range []string{`{"teacher_id":8}`, `{"date":"2026-11-14"}`} {
 		s.Want(s.Send(world.SubjectTeacherID, "PATCH /lessons/1", change), http.StatusForbidden, "forbidden")

@@ -34,12 +34,15 @@ func TestPublicServerHasTheLimitsOfATunnel(t *testing.T) {
 	}
 
 	const first = "dari sekolah"
-	w.Want(w.Do(world.AdminID, "POST", "/api/v1/users/4/password", `{"password":"`+first+`"}`), http.StatusNoContent, "")
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/users/4/password", `{"password":"`+first+`"}`),
+		http.StatusNoContent, "")
 	w.Want(w.SignIn(world.Emails[world.BudiID], first), http.StatusOK, "")
 
 	attack()
-	w.Want(w.SignIn(world.Emails[world.AdminID], world.TestPassword, visitorAt(9)...), http.StatusTooManyRequests, "rate_limited")
-	w.Want(w.SignIn(world.Emails[world.AdminID], world.TestPassword, append(own, visitorAt(1)...)...), http.StatusOK, "")
+	w.Want(w.SignIn(world.Emails[world.AdminID], world.TestPassword, visitorAt(9)...), http.StatusTooManyRequests,
+		"rate_limited")
+	w.Want(w.SignIn(world.Emails[world.AdminID], world.TestPassword, append(own, visitorAt(1)...)...),
+		http.StatusOK, "")
 
 	// After a reset the browser is no longer the account's own. Untrusted clients still cannot use up its tries.
 	w.StorePassword(world.AdminID, world.SoundPhrase)
@@ -111,7 +114,8 @@ func TestOutsideListenerWithoutAnAddressRefusesPlainHTTP(t *testing.T) {
 	out := world.New(t).Outside(home.Settings{IsOpen: true, AdmitsMembers: true})
 	const proto = "X-Forwarded-Proto"
 
-	out.Want(out.SignIn(world.Emails[world.AniID], world.TestPassword, proto, "http"), http.StatusForbidden, "school_only")
+	out.Want(out.SignIn(world.Emails[world.AniID], world.TestPassword, proto, "http"), http.StatusForbidden,
+		"school_only")
 	out.WantPage(out.Do(0, "GET", "/", "", proto, "http"), http.StatusForbidden)
 	out.Want(out.SignIn(world.Emails[world.AniID], world.TestPassword, proto, "https"), http.StatusOK, "")
 }
@@ -141,7 +145,8 @@ func TestPersonAndAdministratorSeeTheUseFromHome(t *testing.T) {
 	s.TokenOf(world.AniID)
 	s.Node.Set(func(n *world.FakeNode) { n.ListSignIns = true })
 	out := s.Outside(world.ForMembers)
-	out.Want(out.SignIn(world.Emails[world.TeacherID], world.TestPassword, "User-Agent", world.PhoneAgent), http.StatusOK, "")
+	out.Want(out.SignIn(world.Emails[world.TeacherID], world.TestPassword, "User-Agent", world.PhoneAgent),
+		http.StatusOK, "")
 	world.Await(t, "the listed session", func() bool {
 		return strings.Contains(string(s.Get(world.AdminID, "/api/v1/users/2/sessions").Bytes), `"from_outside":true`)
 	})

@@ -96,7 +96,8 @@ func TestPublicAddressIsUsedOnlyAfterItsCheck(t *testing.T) {
 	s.Form(world.AdminID, world.FromHomePath, "way=tunnel", http.StatusSeeOther)
 	world.WantParts(t, s.Page(world.AdminID, world.FromHomePath), "It leads to this school")
 	s.Form(world.AdminID, world.FromHomePath, "way=closed", http.StatusSeeOther)
-	world.WantParts(t, s.Page(world.AdminID, world.FromHomePath), "Slips that were printed with "+s.origin+" do not open")
+	world.WantParts(t, s.Page(world.AdminID, world.FromHomePath),
+		"Slips that were printed with "+s.origin+" do not open")
 	s.Form(world.AdminID, world.FromHomePath, "way=direct", http.StatusSeeOther)
 	world.WantParts(t, s.Page(world.AdminID, world.FromHomePath), "Check "+s.origin+" again")
 	s.check(s.API.ServeHTTP, http.StatusSeeOther)

@@ -64,7 +64,8 @@ func TestOriginIsCheckedWhetherOrNotTheTunnelKeepsTheHost(t *testing.T) {
 		"https://evil.test": false, world.PublicOrigin + ".evil.test": false, "null": false,
 	} {
 		header := []string{"Cookie", cookie, "Origin", origin}
-		if r := out.Do(0, "POST", "/api/v1/checkins", world.CheckInBody, header...); (r.Code() != "cross_origin") != isOwn {
+		if r := out.Do(0, "POST", "/api/v1/checkins", world.CheckInBody,
+			header...); (r.Code() != "cross_origin") != isOwn {
 			t.Errorf("check-in from %s: %s", origin, r.Bytes)
 		}
 		if isOwn {
@@ -81,12 +82,15 @@ func TestOutsideCannotTestAnAdministratorsOrAFirstPassword(t *testing.T) {
 	t.Parallel()
 	w := world.New(t)
 	const first = "dari sekolah"
-	w.Want(w.Do(world.AdminID, "POST", "/api/v1/users/4/password", `{"password":"`+first+`"}`), http.StatusNoContent, "")
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/users/4/password", `{"password":"`+first+`"}`),
+		http.StatusNoContent, "")
 	atSchool := fmt.Sprint(w.SignIn(world.Emails[world.BudiID], first).At("token"))
 	out := w.Outside(world.ForMembers)
 
 	wrong := out.SignIn(world.Emails[world.AniID], "salah")
-	for login, password := range map[string]string{world.Emails[world.AdminID]: world.TestPassword, world.Emails[world.BudiID]: first} {
+	for login, password := range map[string]string{
+		world.Emails[world.AdminID]: world.TestPassword, world.Emails[world.BudiID]: first,
+	} {
 		r := out.SignIn(login, password)
 		if r.StatusCode != wrong.StatusCode || r.At("detail") != wrong.At("detail") || len(r.Cookies()) > 0 {
 			t.Errorf("%s: %s", login, r.Bytes)
@@ -131,7 +135,8 @@ func TestWrongPasswordsFromOutsideCountForEachVisitor(t *testing.T) {
 	if checked != 40 {
 		t.Errorf("the other visitors together had %d tries", checked)
 	}
-	out.Want(out.SignIn(world.Emails[world.AniID], world.TestPassword, append(own, visitorAt(1)...)...), http.StatusOK, "")
+	out.Want(out.SignIn(world.Emails[world.AniID], world.TestPassword, append(own, visitorAt(1)...)...),
+		http.StatusOK, "")
 	w.Want(w.SignIn(world.Emails[world.AniID], world.TestPassword), http.StatusOK, "")
 }
 
@@ -154,7 +159,8 @@ func TestWrongDigitsFromOutsideLockOnlyTheVisitor(t *testing.T) {
 	}
 
 	exhaust(1)
-	world.WantParts(t, string(s.Must(world.TeacherID, "GET /users/3/guardian-link", "").Bytes), `"wrong_tries":5,"locked":true`)
+	world.WantParts(t, string(s.Must(world.TeacherID, "GET /users/3/guardian-link", "").Bytes),
+		`"wrong_tries":5,"locked":true`)
 	tryLink(out, "7890", http.StatusSeeOther, visitorAt(2)...)
 
 	for visitor := 3; visitor < 7; visitor++ {
@@ -175,9 +181,11 @@ func TestCheckInFromOutsideHasThatEvidence(t *testing.T) {
 	out := world.School{World: s.Outside(world.ForMembers)}
 
 	world.WantParts(t, string(out.Must(world.AniID, "POST /checkins", `{"type":"in"}`).Bytes), `"from_outside":true`)
-	world.WantNone(t, string(s.Must(world.BudiID, "POST /checkins", `{"type":"in"}`, visitorAt(1)...).Bytes), "from_outside")
+	world.WantNone(t, string(s.Must(world.BudiID, "POST /checkins", `{"type":"in"}`, visitorAt(1)...).Bytes),
+		"from_outside")
 	world.WantParts(t, string(s.Must(world.AdminID, "GET /logs", "").Bytes), `"from_outside":true`)
-	world.WantParts(t, string(s.Must(world.AdminID, "GET /attendances?format=csv", "").Bytes), ",true\r\n", ",false\r\n")
+	world.WantParts(t, string(s.Must(world.AdminID, "GET /attendances?format=csv", "").Bytes), ",true\r\n",
+		",false\r\n")
 	doubts := string(s.Get(world.TeacherID, "/doubts").Bytes)
 	world.WantParts(t, doubts, `id="remote-3"`)
 	world.WantNone(t, doubts, `id="remote-4"`)
@@ -209,7 +217,8 @@ func TestFloodFromOneVisitorLeavesTheOthersTheirShare(t *testing.T) {
 		t.Errorf("served %d requests without an address", rest)
 	}
 	page := out.Do(0, "GET", "/family?lang=en", "", "Accept", "text/html")
-	if page.StatusCode != http.StatusServiceUnavailable || !strings.HasPrefix(string(page.Bytes), "The server is busy") {
+	if page.StatusCode != http.StatusServiceUnavailable ||
+		!strings.HasPrefix(string(page.Bytes), "The server is busy") {
 		t.Errorf("page beyond the share: %d %s", page.StatusCode, page.Bytes)
 	}
 	w.Want(w.CheckIn(world.AniID, world.Key1, world.CheckInBody), http.StatusCreated, "")

@@ -148,7 +148,9 @@ func TestAdministratorsAndTokensAreGuestsOutside(t *testing.T) {
 			continue
 		}
 		guest := m.probeOutside(route, 0)
-		for _, who := range []int{world.AdminID, world.ScriptID, world.DeviceID, world.DisplayID, world.KioskID, world.GateID} {
+		for _, who := range []int{
+			world.AdminID, world.ScriptID, world.DeviceID, world.DisplayID, world.KioskID, world.GateID,
+		} {
 			r := m.probeOutside(route, who)
 			if r.StatusCode != guest.StatusCode && !route.IsFamily() || strings.Contains(string(r.Bytes), `"member"`) {
 				t.Errorf("%s %s as %d: %d, want %d", route.Method, route.Path, who, r.StatusCode, guest.StatusCode)

@@ -61,7 +61,8 @@ func TestButtonsPrintAClassWhoseIDsAreScattered(t *testing.T) {
 
 func TestQueueIsFilteredByALongReason(t *testing.T) {
 	t.Parallel()
-	world.NewSchool(t).Page(world.AdminID, "/admin/queue?reason="+url.QueryEscape(strings.Repeat("cannot connect: ", 20)))
+	world.NewSchool(t).Page(world.AdminID,
+		"/admin/queue?reason="+url.QueryEscape(strings.Repeat("cannot connect: ", 20)))
 }
 
 func TestPagesIgnoreUnknownParameters(t *testing.T) {

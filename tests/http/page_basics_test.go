@@ -41,7 +41,9 @@ func TestStudentPages(t *testing.T) {
 	if r.StatusCode != http.StatusUnauthorized {
 		t.Errorf("wrong password: %d", r.StatusCode)
 	}
-	_, page = world.PostPage(w, b, "/sign-in", url.Values{"login": {world.Emails[world.AniID]}, "password": {world.TestPassword}})
+	_, page = world.PostPage(w, b, "/sign-in", url.Values{
+		"login": {world.Emails[world.AniID]}, "password": {world.TestPassword},
+	})
 	world.WantParts(t, page, "Ani · X-1", "Saya hadir", "Saya pulang", "Belum ada.")
 	_, shown, _ := strings.Cut(page, "<body")
 	if strings.Contains(shown, `href="/cluster"`) || strings.Contains(shown, "n1") || strings.Contains(shown, "n2") {
@@ -108,7 +110,9 @@ func TestStaffPages(t *testing.T) {
 		w.Want(w.Do(who, "POST", "/api/v1/checkins", `{"type":"in"}`), http.StatusCreated, "")
 	}
 	b := w.Browser()
-	_, page := world.PostPage(w, b, "/sign-in", url.Values{"login": {world.Emails[world.TeacherID]}, "password": {world.TestPassword}})
+	_, page := world.PostPage(w, b, "/sign-in", url.Values{
+		"login": {world.Emails[world.TeacherID]}, "password": {world.TestPassword},
+	})
 	world.WantAbsent(t, page, `href="/cluster"`)
 	world.WantParts(t, page, `href="/groups/1"`)
 	_, page = world.GetPage(w, b, "/groups/1")
@@ -122,7 +126,9 @@ func TestStaffPages(t *testing.T) {
 		t.Error("a teacher sees the actions of administrators")
 	}
 	admin := w.Browser()
-	_, page = world.PostPage(w, admin, "/sign-in", url.Values{"login": {world.Emails[world.AdminID]}, "password": {world.TestPassword}})
+	_, page = world.PostPage(w, admin, "/sign-in", url.Values{
+		"login": {world.Emails[world.AdminID]}, "password": {world.TestPassword},
+	})
 	world.WantParts(t, page, "Layar penuh") // in a demo, the servers are the first page
 	_, page = world.GetPage(w, admin, "/cluster")
 	world.WantParts(t, page, `action="/cluster/demo"`, "Bekukan", "Ganti pemimpin")

@@ -249,7 +249,8 @@ func TestPupilsAtRiskAreComputedInSteps(t *testing.T) {
 	s := newLargeSchool(t)
 	s.SetClock("2027-06-28", "06:50")
 	s.Token[world.AdminID] = ""
-	s.Node.SetUp(t, attendance.PutUser{UserID: world.FirstPupil, Name: "Siswa Baru"}) // It advances the replicated clock.
+	// It advances the replicated clock.
+	s.Node.SetUp(t, attendance.PutUser{UserID: world.FirstPupil, Name: "Siswa Baru"})
 	const year = "/weeks?from=2026-07-01&to=2027-06-28"
 
 	first := s.Get(world.AdminID, year)
@@ -279,7 +280,8 @@ func TestSummaryOfManyStaffComesInParts(t *testing.T) {
 	var rows []int
 	for path := "/timesheets?group_id=3"; path != ""; {
 		page := s.Page(world.AdminID, path)
-		world.WantParts(t, page, fmt.Sprintf("Part %d of 2. The totals in the last part cover all 450 people.", len(rows)+1))
+		world.WantParts(t, page,
+			fmt.Sprintf("Part %d of 2. The totals in the last part cover all 450 people.", len(rows)+1))
 		rows = append(rows, strings.Count(page, `<td class="name"><a `))
 		path = world.NextPartOf(page)
 	}

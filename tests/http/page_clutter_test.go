@@ -26,7 +26,10 @@ func TestHomesAndDeskShowTheDateOnce(t *testing.T) {
 	for _, page := range []struct {
 		who  int
 		path string
-	}{{world.AdminID, "/admin"}, {world.AdminID, "/dashboard"}, {world.AdminID, "/desk"}, {world.TeacherID, "/?later=true"}} {
+	}{
+		{world.AdminID, "/admin"}, {world.AdminID, "/dashboard"}, {world.AdminID, "/desk"},
+		{world.TeacherID, "/?later=true"},
+	} {
 		words := world.WordsOf(onlyPrinted.ReplaceAllString(s.Page(page.who, page.path), ""))
 		top, _, hasTime := strings.Cut(words, "As of")
 		if n := strings.Count(top, "23 Nov"); n != 1 || !hasTime {

@@ -40,7 +40,9 @@ func newCompressionSchool(t *testing.T) world.School {
 	t.Helper()
 	s := world.NewNovember(t)
 	s.Node.SetUp(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department})
-	s.Node.SetUp(t, attendance.Join{GroupID: 4, Users: []uint64{world.TeacherID}, DayRange: world.FirstOfNovember.Onwards()})
+	s.Node.SetUp(t, attendance.Join{
+		GroupID: 4, Users: []uint64{world.TeacherID}, DayRange: world.FirstOfNovember.Onwards(),
+	})
 	return s
 }
 

@@ -80,7 +80,9 @@ func TestDashboardHasOneCellForEachPupil(t *testing.T) {
 	t.Parallel()
 	w := world.New(t)
 	w.Node.SetUp(t, attendance.PutGroup{Name: "X-3", Kind: attendance.Class, AddMembers: []uint64{world.AniID, world.BudiID, world.CitraID, world.GoneID}})
-	w.Node.SetUp(t, attendance.PutGroup{Name: "Staf", Kind: attendance.Department, AddMembers: []uint64{world.TeacherID}})
+	w.Node.SetUp(t, attendance.PutGroup{
+		Name: "Staf", Kind: attendance.Department, AddMembers: []uint64{world.TeacherID},
+	})
 	w.WantPage(w.Get(world.AdminID, "/dashboard"), http.StatusOK, ">3 belum datang<", "Belum ada yang datang.")
 
 	w.Want(w.CheckIn(world.BudiID, world.Key1, world.CheckInBody), http.StatusCreated, "")

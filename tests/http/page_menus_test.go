@@ -77,8 +77,10 @@ func TestEachFormerPageLeadsToItsPlace(t *testing.T) {
 		}
 		world.WantParts(t, world.TabsOn(s.Page(world.AdminID, path)), "School data*")
 	}
-	world.WantParts(t, world.HeaderOf(s.Page(world.AdminID, "/doubts")), `aria-current="page">Doubtful<`, `href="/records"`)
-	world.WantParts(t, world.HeaderOf(s.Page(world.AdminID, "/admin/journal")), `aria-current="page">Refused<`, `href="/admin/audit"`)
+	world.WantParts(t, world.HeaderOf(s.Page(world.AdminID, "/doubts")), `aria-current="page">Doubtful<`,
+		`href="/records"`)
+	world.WantParts(t, world.HeaderOf(s.Page(world.AdminID, "/admin/journal")), `aria-current="page">Refused<`,
+		`href="/admin/audit"`)
 }
 
 func TestMenuDescribesTheBackups(t *testing.T) {
@@ -207,7 +209,8 @@ func TestSchoolWithoutAGateSeesNoCardsOrMachines(t *testing.T) {
 		for len(queue) > 0 {
 			link, _, _ := strings.Cut(queue[0], "?")
 			queue = queue[1:]
-			path := world.AnyNumber.ReplaceAllString(link, "N") // One day stands for all, because each links the one before.
+			// One day stands for all, because each links the one before.
+			path := world.AnyNumber.ReplaceAllString(link, "N")
 			if seen[path] || others.MatchString(path) {
 				continue
 			}

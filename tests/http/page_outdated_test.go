@@ -25,8 +25,10 @@ func TestFormsOfOutdatedPagesStoreNothing(t *testing.T) {
 		"a request without its kind of dates": {world.AniID, "/history", "code=sick&first=" + today},
 		"a request with its day in when":      {world.AniID, "/history", "code=sick&when=2026-12-02&first=" + today},
 		"a check-in without its date":         {world.TeacherID, "/people/3/check-in", "type=in"},
-		"a roll call without its rows":        {world.TeacherID, "/groups/1/roll-call", "pick.4=on&session=1&date=" + today},
-		"a closing without its group":         {world.AdminID, "/recap?month=2026-11", "anyway=on"},
+		"a roll call without its rows": {
+			world.TeacherID, "/groups/1/roll-call", "pick.4=on&session=1&date=" + today,
+		},
+		"a closing without its group": {world.AdminID, "/recap?month=2026-11", "anyway=on"},
 		"settings with the first counted day": {
 			world.AdminID, "/admin/params", s.SettingsForm() + "&school_name=SMA&step=apply&counts_from=2026-12-02",
 		},

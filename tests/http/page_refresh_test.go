@@ -119,7 +119,8 @@ func TestRefreshAfterACheckInAllocatesLittle(t *testing.T) {
 	views := []view{
 		{world.AdminID, "/groups/3/board", 4_000}, {world.TeacherID, "/groups/3/board", 5_000},
 		{world.AdminID, "/dashboard/board", 4_000}, {world.TeacherID, "/dashboard/board", 5_000},
-		{world.AdminID, "/desk/board", 5_000}, {world.AdminID, "/desk/inside/list", 4_000}, {world.AdminID, "/groups/list", 12_000},
+		{world.AdminID, "/desk/board", 5_000}, {world.AdminID, "/desk/inside/list", 4_000},
+		{world.AdminID, "/groups/list", 12_000},
 		{world.TeacherID, "/doubts/list", 2_000}, {world.AdminID, "/check-in", 3_000}, {world.TeacherID, "/", 5_000},
 		{world.AdminID, "/admin", 10_500}, // It is not refreshed, and reads each pupil to count the missing cards.
 	}

@@ -14,7 +14,8 @@ func TestSuccessMessageNamesWhatWasSavedOnlyForItsOwnForm(t *testing.T) {
 	const named = "<strong>X-1 &lt;IPA&gt;</strong>"
 
 	first := w.PostForm(world.AdminID, "/admin/groups/1", "name=X-1+%3CIPA%3E&kind=class")
-	world.WantParts(t, w.WantDone(first, "/admin/groups/1", "group_changed"), "Nama dan jenisnya sudah disimpan.", named)
+	world.WantParts(t, w.WantDone(first, "/admin/groups/1", "group_changed"),
+		"Nama dan jenisnya sudah disimpan.", named)
 	if to := first.Header.Get("Location"); strings.Contains(to, "IPA") {
 		t.Errorf("the name is in the URL %s", to)
 	}
@@ -55,8 +56,10 @@ func TestButtonOfYesterdaysPageChecksNobodyIn(t *testing.T) {
 	s := world.NewSchool(t)
 	s.SetClock(world.Tuesday, "07:20")
 
-	s.WantPage(s.PostForm(world.AdminID, "/people/3/check-in", "type=in&back=/desk&date="+world.Monday), http.StatusConflict)
+	s.WantPage(s.PostForm(world.AdminID, "/people/3/check-in", "type=in&back=/desk&date="+world.Monday),
+		http.StatusConflict)
 	s.WantAni(world.Tuesday, "not_yet")
-	s.WantDone(s.PostForm(world.AdminID, "/people/3/check-in", "type=in&back=/desk&date="+world.Tuesday), "/desk", "checked_in")
+	s.WantDone(s.PostForm(world.AdminID, "/people/3/check-in", "type=in&back=/desk&date="+world.Tuesday), "/desk",
+		"checked_in")
 	s.WantAni(world.Tuesday, "late 20")
 }

@@ -22,7 +22,10 @@ func TestTimeOnTheTwelveHourClockIsRefusedAndKept(t *testing.T) {
 		{world.AnisMonday + "/departures", "form=permit&code=excused&text=Dokter&from=1.30&until=14.00"},
 		{world.ClassHours, world.SessionForm(1, "1.30", "5.30") + "since=" + world.Tuesday},
 		{world.ClassHours, world.SessionForm(1, "13.00", "17.30") + "1.absent_from=1.30&since=" + world.Tuesday},
-		{"/desk/hours", "name=Rapat&session=1&start=07.00&tolerance=10&absent_from=08.00&end=1.30&date=" + world.Monday},
+		{
+			"/desk/hours", "name=Rapat&session=1&start=07.00&tolerance=10&absent_from=08.00&end=1.30&date=" +
+				world.Monday,
+		},
 	} {
 		page := s.Posted(form.path, form.body, http.StatusBadRequest)
 		world.WantParts(t, page, "type 13.30, or 01.30 for the night", `value="1.30"`)
@@ -30,5 +33,6 @@ func TestTimeOnTheTwelveHourClockIsRefusedAndKept(t *testing.T) {
 	if s.Node.Proposals() != before {
 		t.Error("a form was saved")
 	}
-	s.Form(world.AdminID, world.ClassHours, world.SessionForm(1, "01.00", "05.30")+"since="+world.Tuesday, http.StatusSeeOther)
+	s.Form(world.AdminID, world.ClassHours, world.SessionForm(1, "01.00", "05.30")+"since="+world.Tuesday,
+		http.StatusSeeOther)
 }

@@ -17,7 +17,8 @@ func TestSchoolWithoutAGateIsNotOfferedWhatNeedsOne(t *testing.T) {
 		who        int
 		path, part string
 	}{
-		{world.SariID, "/me", `href="/records"`}, {world.SariID, "/me", `href="/reviews"`}, {world.SariID, "/me", `href="/dashboard"`},
+		{world.SariID, "/me", `href="/records"`}, {world.SariID, "/me", `href="/reviews"`},
+		{world.SariID, "/me", `href="/dashboard"`},
 		{world.AdminID, "/admin/checklist", "step-front_desk"},
 		{world.AdminID, "/admin/people/11", `href="/people/11/card"`},
 	} {

@@ -27,7 +27,8 @@ func TestTimesOfLeaveAreFoldedUnlessEntered(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	world.WantParts(t, s.Page(world.AniID, "/history?leave=excused"), `<details class="part" id="leave-hours">`)
-	refused := s.Form(world.AniID, "/history", world.OtherDates+"code=excused&from=10:00&until=07:00&first="+world.Monday,
+	refused := s.Form(world.AniID, "/history",
+		world.OtherDates+"code=excused&from=10:00&until=07:00&first="+world.Monday,
 		http.StatusBadRequest)
 	world.WantParts(t, string(refused.Bytes), `<details class="part" id="leave-hours" open>`)
 }
@@ -61,6 +62,7 @@ func TestStillSickIsNotOfferedForAChildWhoHasReturned(t *testing.T) {
 	s.Must(world.AdminID, "PATCH /notes/1", `{"state":"approved"}`)
 	mother.Open("/family", http.StatusOK, stillSick)
 
-	s.Must(world.AdminID, "POST /corrections", `{"user_id":3,"date":"`+world.Monday+`","code":"present","reason":"Came"}`)
+	s.Must(world.AdminID, "POST /corrections",
+		`{"user_id":3,"date":"`+world.Monday+`","code":"present","reason":"Came"}`)
 	world.WantNone(t, mother.Open("/family", http.StatusOK, "Present"), stillSick)
 }

@@ -17,7 +17,8 @@ func TestNicknameGreetsAndOutlivesOtherChanges(t *testing.T) {
 		}
 	}
 	world.WantAbsent(t, string(s.Get(world.AdminID, "/api/v1/users/2").Bytes), "nickname")
-	world.WantParts(t, string(s.Must(world.AdminID, "PATCH /users/2", `{"nickname":"Bu Dewi"}`).Bytes), `"nickname":"Bu Dewi"`)
+	world.WantParts(t, string(s.Must(world.AdminID, "PATCH /users/2", `{"nickname":"Bu Dewi"}`).Bytes),
+		`"nickname":"Bu Dewi"`)
 	world.WantParts(t, s.Page(world.TeacherID, "/"), ", Bu Dewi</h1>")
 
 	s.Must(world.AdminID, "PATCH /users/2", `{"name":"Dewi Lestari, S.Pd."}`)

@@ -33,7 +33,8 @@ func TestGroupList(t *testing.T) {
 		}
 	}
 	r := w.Get(world.AdminID, "/api/v1/groups?limit=1")
-	if r.Doc["total"] != json.Number("3") || fmt.Sprint(r.Doc["items"]) != fmt.Sprint([]any{groupDoc(w, world.AdminID, 1)}) {
+	if r.Doc["total"] != json.Number("3") ||
+		fmt.Sprint(r.Doc["items"]) != fmt.Sprint([]any{groupDoc(w, world.AdminID, 1)}) {
 		t.Errorf("a list and its item: %s", r.Bytes)
 	}
 	w.Want(w.Get(world.TeacherID, "/api/v1/groups/1"), http.StatusOK, "")
@@ -79,7 +80,8 @@ func TestGroupListIsBounded(t *testing.T) {
 	if got := world.IDs(first, "id"); len(got) >= groups || first.Doc["next_cursor"] == nil {
 		t.Errorf("first page: %v, next %v", got, first.Doc["next_cursor"])
 	}
-	if got := readPages(w, world.AdminID, "/api/v1/groups", 200); !slices.Equal(got, strings.Fields("1 2 3 4 5 6 7 8")) {
+	if got := readPages(w, world.AdminID, "/api/v1/groups", 200); !slices.Equal(got,
+		strings.Fields("1 2 3 4 5 6 7 8")) {
 		t.Errorf("all pages: %v", got)
 	}
 }
@@ -91,7 +93,8 @@ func TestGroupChanges(t *testing.T) {
 	r := doWithKey(w, world.AdminID, "POST", "/api/v1/groups", world.Key1, body)
 	w.Want(r, http.StatusCreated, "")
 	if r.Doc["id"] != json.Number("3") || fmt.Sprint(r.Doc["members"]) != "[3 5]" || r.Doc["member_count"] != json.Number("2") ||
-		r.Header.Get("Location") != "/api/v1/groups/3" || fmt.Sprint(groupDoc(w, world.AdminID, 3)) != fmt.Sprint(r.Doc) {
+		r.Header.Get("Location") != "/api/v1/groups/3" ||
+		fmt.Sprint(groupDoc(w, world.AdminID, 3)) != fmt.Sprint(r.Doc) {
 		t.Errorf("created %s, stored %v", r.Bytes, groupDoc(w, world.AdminID, 3))
 	}
 	again := doWithKey(w, world.AdminID, "POST", "/api/v1/groups", world.Key1, body)
@@ -99,7 +102,8 @@ func TestGroupChanges(t *testing.T) {
 	if again.Header.Get("Idempotency-Replayed") != "true" || string(again.Bytes) != string(r.Bytes) {
 		t.Errorf("replay: %s", again.Bytes)
 	}
-	w.Want(doWithKey(w, world.AdminID, "POST", "/api/v1/groups", world.Key1, strings.Replace(body, "X-3", "X-4", 1)), http.StatusUnprocessableEntity, "key_reused")
+	w.Want(doWithKey(w, world.AdminID, "POST", "/api/v1/groups", world.Key1, strings.Replace(body, "X-3", "X-4", 1)),
+		http.StatusUnprocessableEntity, "key_reused")
 
 	for i, c := range []struct{ body, name, members, teachers string }{
 		{`{"name":"X-3a"}`, "X-3a", "[3 5]", "[2]"},
@@ -121,18 +125,22 @@ func TestGroupChanges(t *testing.T) {
 		}
 	}
 	// A repeated request does not undo later changes.
-	again = doWithKey(w, world.AdminID, "PATCH", "/api/v1/groups/3", "01930000-0000-7000-8000-000000000102", `{"remove_members":[3,9],"add_teachers":[1],"kind":"department"}`)
+	again = doWithKey(w, world.AdminID, "PATCH", "/api/v1/groups/3", "01930000-0000-7000-8000-000000000102",
+		`{"remove_members":[3,9],"add_teachers":[1],"kind":"department"}`)
 	w.Want(again, http.StatusOK, "")
 	if again.Header.Get("Idempotency-Replayed") != "true" || fmt.Sprint(w.Members(3, store.Member)) != "[3 4]" || len(w.Members(3, store.Responsible)) != 0 {
 		t.Errorf("replay: %s", again.Bytes)
 	}
 	for _, other := range []string{`{"name":"Other"}`, `{"remove_members":[9],"kind":"department"}`, `{"members":[3]}`} {
-		w.Want(doWithKey(w, world.AdminID, "PATCH", "/api/v1/groups/3", "01930000-0000-7000-8000-000000000102", other), http.StatusUnprocessableEntity, "key_reused")
+		w.Want(doWithKey(w, world.AdminID, "PATCH", "/api/v1/groups/3", "01930000-0000-7000-8000-000000000102", other),
+			http.StatusUnprocessableEntity, "key_reused")
 	}
-	w.Want(doWithKey(w, world.AdminID, "PATCH", "/api/v1/groups/2", "01930000-0000-7000-8000-000000000102", `{"add_teachers":[1]}`), http.StatusUnprocessableEntity, "key_reused")
+	w.Want(doWithKey(w, world.AdminID, "PATCH", "/api/v1/groups/2", "01930000-0000-7000-8000-000000000102",
+		`{"add_teachers":[1]}`), http.StatusUnprocessableEntity, "key_reused")
 
 	// Teachers may be members of a department. Students may not be teachers.
-	w.Want(w.Do(world.AdminID, "PATCH", "/api/v1/groups/3", `{"add_members":[2],"add_teachers":[2]}`), http.StatusOK, "")
+	w.Want(w.Do(world.AdminID, "PATCH", "/api/v1/groups/3", `{"add_members":[2],"add_teachers":[2]}`),
+		http.StatusOK, "")
 	w.Want(w.Do(world.AdminID, "PATCH", "/api/v1/users/2", `{"role":"student"}`), http.StatusUnprocessableEntity, "not_a_teacher")
 
 	w.Want(doWithKey(w, world.AdminID, "DELETE", "/api/v1/groups/3", world.Key2, ""), http.StatusNoContent, "")
@@ -164,7 +172,8 @@ func TestLargeGroupIsCompletedUnderItsKey(t *testing.T) {
 		})
 	}
 	interrupt(1, cluster.ErrNoLeader)
-	w.Want(doWithKey(w, world.AdminID, "POST", "/api/v1/groups", world.Key1, body), http.StatusServiceUnavailable, "no_leader")
+	w.Want(doWithKey(w, world.AdminID, "POST", "/api/v1/groups", world.Key1, body), http.StatusServiceUnavailable,
+		"no_leader")
 	interrupt(3, cluster.ErrNoLeader)
 	r := doWithKey(w, world.AdminID, "POST", "/api/v1/groups", world.Key1, body)
 	w.Want(r, http.StatusServiceUnavailable, "partly_done")
@@ -191,16 +200,19 @@ func TestLargeGroupIsCompletedUnderItsKey(t *testing.T) {
 
 	interrupt(3, cluster.ErrUnknown)
 	change := `{"members":` + world.IDList(1, 100) + `}`
-	w.Want(doWithKey(w, world.AdminID, "PATCH", "/api/v1/groups/3", world.Key2, change), http.StatusServiceUnavailable, "partly_done")
+	w.Want(doWithKey(w, world.AdminID, "PATCH", "/api/v1/groups/3", world.Key2, change), http.StatusServiceUnavailable,
+		"partly_done")
 	interrupt(0, nil)
 	w.Want(doWithKey(w, world.AdminID, "PATCH", "/api/v1/groups/3", world.Key2, change), http.StatusOK, "")
 	if got := w.Members(3, store.Member); len(got) != 100 || got[0] != 1 || got[99] != 100 {
 		t.Errorf("%d members after the change", len(got))
 	}
 
-	w.Want(w.Do(world.AdminID, "PATCH", "/api/v1/groups/3", `{"add_members":`+world.IDList(1, 1100)+`}`), http.StatusOK, "")
+	w.Want(w.Do(world.AdminID, "PATCH", "/api/v1/groups/3", `{"add_members":`+world.IDList(1, 1100)+`}`),
+		http.StatusOK, "")
 	interrupt(2, cluster.ErrNoLeader)
-	w.Want(doWithKey(w, world.AdminID, "DELETE", "/api/v1/groups/3", world.Key3, ""), http.StatusServiceUnavailable, "partly_done")
+	w.Want(doWithKey(w, world.AdminID, "DELETE", "/api/v1/groups/3", world.Key3, ""), http.StatusServiceUnavailable,
+		"partly_done")
 	interrupt(0, nil)
 	w.Want(doWithKey(w, world.AdminID, "DELETE", "/api/v1/groups/3", world.Key3, ""), http.StatusNoContent, "")
 	w.Want(w.Get(world.AdminID, "/api/v1/groups/3"), http.StatusNotFound, "not_found")

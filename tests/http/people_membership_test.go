@@ -17,7 +17,8 @@ func TestPromotionKeepsOldListsAndIsUndoneOnce(t *testing.T) {
 	w := world.New(t)
 	body := fmt.Sprintf(`{"from":1,"to":2,"on":%q,"except":[4]}`, w.Day(1))
 	for range 2 {
-		w.WantPage(doWithKey(w, world.AdminID, "POST", "/api/v1/groups/promote", world.Key1, body), http.StatusOK, `"users":[3]`)
+		w.WantPage(doWithKey(w, world.AdminID, "POST", "/api/v1/groups/promote", world.Key1, body), http.StatusOK,
+			`"users":[3]`)
 	}
 	w.Want(w.Do(world.AdminID, "POST", "/api/v1/groups/promote", body), http.StatusConflict, "no_members")
 	w.Want(w.Do(world.AdminID, "POST", "/api/v1/groups/promote", fmt.Sprintf(`{"from":2,"graduate":true,"on":%q}`, w.Day(1))), http.StatusOK, "")
@@ -82,7 +83,8 @@ func TestPromotionPage(t *testing.T) {
 	w := world.New(t)
 	const path = "/admin/promotion"
 	w.Node.SetUpAll(t, attendance.PutGroup{GroupID: 2, Name: "XI-1"}, attendance.PutGroup{Name: "XII-1", Kind: attendance.Class})
-	w.WantPage(w.Get(world.AdminID, path), http.StatusOK, `value="2" selected`, `value="3" selected`, `value="0" selected`)
+	w.WantPage(w.Get(world.AdminID, path), http.StatusOK, `value="2" selected`, `value="3" selected`,
+		`value="0" selected`)
 
 	form := "key=" + world.Key1 + "&to.1=2&to.2=3&to.3=0&on=" + w.Day(1)
 	w.WantPage(w.PostForm(world.AdminID, path, form+"&who=sekolah"), http.StatusUnprocessableEntity, `name="pick.4"`, w.Day(1))
@@ -106,11 +108,13 @@ func TestPromotionPage(t *testing.T) {
 	page := w.WantDone(w.PostForm(world.AdminID, path, form+"&who="+world.Emails[world.BudiID]), path, "promoted")
 	world.WantAbsent(t, page, `value="2" selected`)
 	w.WantMembers(1, "[4]", "[3]", "[5]")
-	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/admin/groups/2?date="+w.Day(1)), http.StatusOK, "Ani"), "Citra", "pick.3")
+	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/admin/groups/2?date="+w.Day(1)), http.StatusOK, "Ani"),
+		"Citra", "pick.3")
 
 	w.WantDone(w.PostForm(world.AdminID, path+"/undo", "pick.1=on&pick.2=on"), path, "promotion_undone")
 	w.WantPage(w.PostForm(world.AdminID, path+"/undo", "pick.1=on"), http.StatusConflict, "sudah dibatalkan")
-	page = w.WantDone(w.PostForm(world.AdminID, "/admin/people/3/class", "class=3&on="+w.Day(2)), "/admin/people/3", "moved")
+	page = w.WantDone(w.PostForm(world.AdminID, "/admin/people/3/class", "class=3&on="+w.Day(2)), "/admin/people/3",
+		"moved")
 	world.WantParts(t, page, `href="/admin/groups/3?date=`+w.Day(2))
 	w.WantMembers(1, "[3 4]", "[5]", "[]")
 	w.WantMembers(2, "[4]", "[5]", "[3]")

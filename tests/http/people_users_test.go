@@ -128,8 +128,10 @@ func TestUser(t *testing.T) {
 		status int
 		code   string
 	}{
-		{world.TeacherID, "4", 200, ""}, {world.TeacherID, "5", 403, "forbidden"}, {world.TeacherID, "99", 403, "forbidden"},
-		{world.AniID, "4", 403, "forbidden"}, {world.AdminID, "99", 404, "not_found"}, {world.AdminID, "x", 404, "not_found"},
+		{world.TeacherID, "4", 200, ""}, {world.TeacherID, "5", 403, "forbidden"},
+		{world.TeacherID, "99", 403, "forbidden"},
+		{world.AniID, "4", 403, "forbidden"}, {world.AdminID, "99", 404, "not_found"},
+		{world.AdminID, "x", 404, "not_found"},
 	} {
 		w.Want(w.Get(c.who, "/api/v1/users/"+c.id), c.status, c.code)
 	}
@@ -161,7 +163,8 @@ func TestUserCreate(t *testing.T) {
 	if again.Header.Get("Idempotency-Replayed") != "true" || string(again.Bytes) != string(r.Bytes) {
 		t.Errorf("replay: %v %s", again.Header, again.Bytes)
 	}
-	w.Want(doWithKey(w, world.AdminID, "POST", "/api/v1/users", world.Key1, strings.Replace(body, "Dewi S", "Dewa S", 1)), http.StatusUnprocessableEntity, "key_reused")
+	w.Want(doWithKey(w, world.AdminID, "POST", "/api/v1/users", world.Key1,
+		strings.Replace(body, "Dewi S", "Dewa S", 1)), http.StatusUnprocessableEntity, "key_reused")
 	taken := w.Do(world.AdminID, "POST", "/api/v1/users", strings.Replace(body, "Dewi@", "ANI@", 1))
 	w.Want(taken, http.StatusConflict, "email_taken")
 	if !strings.Contains(string(taken.Bytes), `"field":"email"`) {
@@ -268,8 +271,10 @@ func TestUserPatch(t *testing.T) {
 	if is := w.StoredUser(world.AniID); is.Email != "ani.lestari@sekolah.test" || is.Role != attendance.Teacher {
 		t.Errorf("a replay undid a later change: %+v", is)
 	}
-	w.Want(doWithKey(w, world.AdminID, "PATCH", "/api/v1/users/3", world.Key1, `{"name":"Other"}`), http.StatusUnprocessableEntity, "key_reused")
-	w.Want(doWithKey(w, world.AdminID, "PATCH", "/api/v1/users/4", world.Key1, `{"name":"Ani Lestari"}`), http.StatusUnprocessableEntity, "key_reused")
+	w.Want(doWithKey(w, world.AdminID, "PATCH", "/api/v1/users/3", world.Key1, `{"name":"Other"}`),
+		http.StatusUnprocessableEntity, "key_reused")
+	w.Want(doWithKey(w, world.AdminID, "PATCH", "/api/v1/users/4", world.Key1, `{"name":"Ani Lestari"}`),
+		http.StatusUnprocessableEntity, "key_reused")
 
 	w.Want(w.Do(world.AdminID, "PATCH", "/api/v1/users/4", `{"email":"Citra@sekolah.test"}`), http.StatusConflict, "email_taken")
 	w.Want(w.Do(world.AdminID, "PATCH", "/api/v1/users/4", `{"email":"BUDI@sekolah.test"}`), http.StatusOK, "")
@@ -365,7 +370,8 @@ func TestUserDelete(t *testing.T) {
 	token := w.TokenOf(world.AniID)
 	r := doWithKey(w, world.AdminID, "DELETE", "/api/v1/users/3", world.Key2, "")
 	w.Want(r, http.StatusNoContent, "")
-	if again := doWithKey(w, world.AdminID, "DELETE", "/api/v1/users/3", world.Key2, ""); again.StatusCode != 204 || again.Header.Get("Idempotency-Replayed") != "true" {
+	if again := doWithKey(w, world.AdminID, "DELETE", "/api/v1/users/3", world.Key2, ""); again.StatusCode != 204 ||
+		again.Header.Get("Idempotency-Replayed") != "true" {
 		t.Errorf("replay: %d %v", again.StatusCode, again.Header)
 	}
 	w.Want(w.Do(0, "GET", "/api/v1/session", "", "Authorization", "Bearer "+token), http.StatusUnauthorized, "unauthenticated")
@@ -385,7 +391,8 @@ func TestOwnPassword(t *testing.T) {
 	const path = "/api/v1/users/3/password"
 	w.Want(w.Do(world.AniID, "POST", path, `{"password":"baru sekali","current_password":"wrong"}`), http.StatusForbidden, "wrong_password")
 	w.Want(w.SignIn(world.Emails[world.AniID], world.TestPassword), http.StatusOK, "")
-	r := doWithKey(w, world.AniID, "POST", path, world.Key1, `{"password":"baru sekali","current_password":"`+world.TestPassword+`"}`)
+	r := doWithKey(w, world.AniID, "POST", path, world.Key1,
+		`{"password":"baru sekali","current_password":"`+world.TestPassword+`"}`)
 	w.Want(r, http.StatusOK, "")
 	token, _ := r.Doc["token"].(string)
 	cookies := r.Cookies()
@@ -399,7 +406,8 @@ func TestOwnPassword(t *testing.T) {
 
 	// A later end of all sessions includes the new session, and the one that a replay returns.
 	w.Token[world.AniID] = token
-	again := doWithKey(w, world.AniID, "POST", path, world.Key1, `{"password":"baru sekali","current_password":"baru sekali"}`)
+	again := doWithKey(w, world.AniID, "POST", path, world.Key1,
+		`{"password":"baru sekali","current_password":"baru sekali"}`)
 	w.Want(again, http.StatusOK, "")
 	w.Want(w.Do(world.AdminID, "DELETE", "/api/v1/users/3/sessions", ""), http.StatusNoContent, "")
 	for _, ended := range []any{token, again.Doc["token"]} {

@@ -24,7 +24,8 @@ func TestFailedFormsOfferOnlyExistingRoutes(t *testing.T) {
 		{propose: context.DeadlineExceeded, read: context.DeadlineExceeded},
 	}
 	users := map[string]int{
-		"guest": 0, "student": world.AniID, "teacher": world.TeacherID, "admin": world.AdminID, "guardian": guardianID, "kiosk": world.KioskID,
+		"guest": 0, "student": world.AniID, "teacher": world.TeacherID, "admin": world.AdminID, "guardian": guardianID,
+		"kiosk": world.KioskID,
 	}
 
 	for _, route := range world.New(t).Routes() {

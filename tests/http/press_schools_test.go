@@ -77,7 +77,8 @@ func newRestoredSchool(t *testing.T) *livedSchool {
 	s.Must(world.AdminID, "POST /groups/promote", fmt.Sprintf(`{"from":2,"graduate":true,"on":%q}`, world.Monday))
 	s.Node.SetUp(t, attendance.PutUser{Name: "Sari", Role: attendance.Teacher, Active: new(true)})
 	s.AssignDuty("principal")
-	s.Must(world.AdminID, "POST /duties", fmt.Sprintf(`{"user_id":%d,"kind":"principal","first":%q}`, world.GoneID+1, world.Monday))
+	s.Must(world.AdminID, "POST /duties",
+		fmt.Sprintf(`{"user_id":%d,"kind":"principal","first":%q}`, world.GoneID+1, world.Monday))
 	if err := s.Node.Machine.State().Update(backups.MarkCopy); err != nil {
 		t.Fatal(err)
 	}
@@ -118,7 +119,8 @@ func newLivedSchool(t *testing.T, hasGate bool) *livedSchool {
 // addClub adds the scouts, whom the teacher of X-1 leads, with a meeting on the day before.
 func (s *livedSchool) addClub() {
 	id := s.AddDepartment("Pramuka", "3,4")
-	s.Must(world.AdminID, fmt.Sprintf("POST /groups/%v/join", id), `{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
+	s.Must(world.AdminID, fmt.Sprintf("POST /groups/%v/join", id),
+		`{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
 	s.Must(world.TeacherID, "POST /lessons", fmt.Sprintf(
 		`{"group_id":%v,"date":%q,"from":"15:00","until":"16:30","subject":"Pramuka","present":[3],"missing":[4]}`,
 		id, livedYesterday))
@@ -199,11 +201,13 @@ func (s *livedSchool) setUpSite(t *testing.T) {
 	if s.hasGate {
 		s.GiveCard(world.AniID, world.AniCard)
 		s.Must(world.AdminID, "PUT /bells", world.UsualBells)
-		s.Form(world.AdminID, "/admin/address", "method=duckdns&domain=contoh&secret=token-of-a-test", http.StatusSeeOther)
+		s.Form(world.AdminID, "/admin/address", "method=duckdns&domain=contoh&secret=token-of-a-test",
+			http.StatusSeeOther)
 	} else {
 		s.Node.SetUp(s.T, settings.Gate.Put(false))
 	}
-	s.Must(world.AdminID, "PATCH /schedules/1", `{`+world.WeekFrom("2027-07-12", world.SplitDay)+`}`) // So a version can be deleted.
+	// So a version can be deleted.
+	s.Must(world.AdminID, "PATCH /schedules/1", `{`+world.WeekFrom("2027-07-12", world.SplitDay)+`}`)
 	s.Must(world.AdminID, "POST /places", world.Campus)
 	s.SetHome(world.ForMembers)
 	put, err := notices.SettingsItem(world.ItemKeys).Put(notices.Settings{
@@ -286,7 +290,8 @@ func (s *livedSchool) addRequests() {
 		}},
 		attendance.PutBatch{Note: trip, Users: s.pupils[1][4:7]},
 		attendance.PutFact{Content: attendance.Correction{
-			UserID: world.AniID, Day: today - 1, Session: 1, In: attendance.Override{Set: true, At: 7 * 60}, Reason: "Lupa",
+			UserID: world.AniID, Day: today - 1, Session: 1, In: attendance.Override{Set: true, At: 7 * 60},
+			Reason: "Lupa",
 		}},
 		attendance.PutFact{Content: attendance.SpecialDay{
 			Name: "Natal", Dates: attendance.Dates{First: today + 23, Last: today + 23},

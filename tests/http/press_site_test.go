@@ -127,7 +127,9 @@ func (s *pressedSite) Fork(f func(presstest.Site) error) (err error) {
 	defer func() { err = errors.Join(err, state.Close()) }()
 
 	fork := *s
-	fork.node = &world.FakeNode{Clock: s.node.Clock, Level: s.node.Level, Index: s.node.Applied(), EditStatus: s.node.EditStatus}
+	fork.node = &world.FakeNode{
+		Clock: s.node.Clock, Level: s.node.Level, Index: s.node.Applied(), EditStatus: s.node.EditStatus,
+	}
 	fork.node.Machine = fsm.New(state, fsm.Options{Halt: func(reason error) { panic(reason) }})
 	if err := fork.aimGateway(); err != nil {
 		return err

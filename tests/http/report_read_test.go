@@ -91,7 +91,9 @@ func TestAttendanceAndLogs(t *testing.T) {
 	id := fmt.Sprint(r.At("attendance.id"))
 	w.Want(w.CheckIn(world.AniID, world.Key2, world.CheckInBody), http.StatusConflict, "")
 	w.Want(w.CheckIn(world.TeacherID, world.Key3, `{"type":"in","user_id":3}`), http.StatusConflict, "")
-	for _, c := range []struct{ who, status int }{{world.AniID, 200}, {world.BudiID, 403}, {world.TeacherID, 200}, {world.AdminID, 200}} {
+	for _, c := range []struct{ who, status int }{
+		{world.AniID, 200}, {world.BudiID, 403}, {world.TeacherID, 200}, {world.AdminID, 200},
+	} {
 		one := w.Get(c.who, "/api/v1/attendances/"+id)
 		w.Want(one, c.status, "")
 		logs := w.Get(c.who, "/api/v1/attendances/"+id+"/logs")
@@ -108,7 +110,8 @@ func TestAttendanceAndLogs(t *testing.T) {
 		if got := strings.Join(world.IDs(logs, "attendance_id"), " "); got != strings.Join([]string{id, id, id}, " ") {
 			t.Errorf("logs are about %s", got)
 		}
-		if got := strings.Join(world.IDs(logs, "id"), " "); got != strings.Join([]string{world.Key1, world.Key2, world.Key3}, " ") {
+		if got := strings.Join(world.IDs(logs, "id"),
+			" "); got != strings.Join([]string{world.Key1, world.Key2, world.Key3}, " ") {
 			t.Errorf("keys: %s", got)
 		}
 	}
@@ -131,7 +134,8 @@ func TestAttendanceAndLogs(t *testing.T) {
 func TestOfflineCheckInBeforeLevel6HasARecord(t *testing.T) {
 	t.Parallel()
 	w := world.New(t)
-	r := w.CheckInAtLevel5(world.AniID, world.Key1, `{"type":"in","offline":true,"client_time":"2026-01-05T06:58:13.902+07:00"}`)
+	r := w.CheckInAtLevel5(world.AniID, world.Key1,
+		`{"type":"in","offline":true,"client_time":"2026-01-05T06:58:13.902+07:00"}`)
 	w.Want(r, http.StatusCreated, "")
 	if r.At("attendance.offline") != true || r.At("attendance.claimed_at") != "2026-01-04T23:58:13.902Z" || r.At("attendance.claim_trusted") != false {
 		t.Errorf("offline: %s", r.Bytes)
@@ -210,7 +214,8 @@ func TestAdminActions(t *testing.T) {
 		t.Errorf("%d transfers, %d events", w.Node.Transferred, w.Node.Proposals())
 	}
 	w.Node.Set(func(n *world.FakeNode) { n.ChangeErr = fmt.Errorf("cannot find peer") })
-	w.Want(w.Do(world.AdminID, "POST", "/api/v1/cluster/transfer", ""), http.StatusServiceUnavailable, "transfer_failed")
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/cluster/transfer", ""), http.StatusServiceUnavailable,
+		"transfer_failed")
 	w.Node.Set(func(n *world.FakeNode) { n.ProposeErr = cluster.ErrNoLeader })
 	w.Want(w.Do(world.AdminID, "POST", "/api/v1/cluster/transfer", ""), http.StatusServiceUnavailable, "no_leader")
 	if w.Node.Transferred != 2 {

@@ -80,7 +80,8 @@ func TestCSV(t *testing.T) {
 		`13,3,Ani,ani@sekolah.test,in,2026-12-07,03:00:00,T,T,` +
 			`-6.2009,106.8451,18,,false,,,n1,T,T,unknown,self,false,none,false`, "",
 	}, "\r\n")
-	if diff := cmp.Diff(strings.ReplaceAll(want, "T,T", "2026-12-06T20:00:00.012Z,2026-12-06T20:00:00.012Z"), string(r.Bytes)); diff != "" {
+	if diff := cmp.Diff(strings.ReplaceAll(want, "T,T", "2026-12-06T20:00:00.012Z,2026-12-06T20:00:00.012Z"),
+		string(r.Bytes)); diff != "" {
 		t.Error(diff)
 	}
 	// Filters and scopes are the same as for the list.
@@ -101,7 +102,8 @@ func TestCSV(t *testing.T) {
 		t.Errorf("file name: %s", got)
 	}
 	head := w.Do(world.AdminID, "HEAD", "/api/v1/attendances", "", "Accept", "text/csv")
-	if head.StatusCode != http.StatusOK || len(head.Bytes) != 0 || head.Header.Get("Content-Disposition") != `attachment; filename="attendances.csv"` {
+	if head.StatusCode != http.StatusOK || len(head.Bytes) != 0 ||
+		head.Header.Get("Content-Disposition") != `attachment; filename="attendances.csv"` {
 		t.Errorf("HEAD: %d %v %q", head.StatusCode, head.Header, head.Bytes)
 	}
 	for accept, isCSV := range map[string]bool{

@@ -107,7 +107,8 @@ func TestResultsAreNeverStale(t *testing.T) {
 	// Another node finds the results in the shared cache.
 	other := world.New(t, func(c *httpapi.Config) { c.Cache, c.Node = f, w.Node })
 	other.Token = w.Token
-	if a, b := other.Get(world.AdminID, "/api/v1/attendances?format=csv"), w.Get(world.AdminID, "/api/v1/attendances?format=csv"); !bytes.Equal(a.Bytes, b.Bytes) {
+	if a, b := other.Get(world.AdminID, "/api/v1/attendances?format=csv"), w.Get(world.AdminID,
+		"/api/v1/attendances?format=csv"); !bytes.Equal(a.Bytes, b.Bytes) {
 		t.Error("the files differ")
 	}
 	if hits, _ := f.counts(); hits != 1 {
@@ -142,7 +143,8 @@ func TestResultsAreCachedForEachScope(t *testing.T) {
 	ofCitra := fmt.Sprintf("/api/v1/attendances?format=csv&user_id=%d", world.CitraID)
 	w.Want(w.Get(world.TeacherID, ofCitra), http.StatusForbidden, "forbidden")
 	// A request for a newer state gets no cached result.
-	w.Want(w.Get(world.AdminID, "/api/v1/attendances?format=csv&min_index=99999"), http.StatusServiceUnavailable, "behind")
+	w.Want(w.Get(world.AdminID, "/api/v1/attendances?format=csv&min_index=99999"), http.StatusServiceUnavailable,
+		"behind")
 	w.Node.Set(func(n *world.FakeNode) { n.ReadErr = cluster.ErrBehind })
 	if r := w.Get(world.AdminID, "/api/v1/attendances?format=csv"); r.StatusCode != http.StatusServiceUnavailable {
 		t.Errorf("an unreadable state: %d", r.StatusCode)

@@ -17,11 +17,14 @@ func TestOlderTimesheetSaysThatItsMinutesAreComputed(t *testing.T) {
 
 	world.WantParts(t, s.Page(world.SariID, "/timesheets?"+world.SarisMonth), "Revision 1", note)
 	world.WantParts(t, s.Page(world.TeacherID, "/timesheets?"+world.StaffNovember), "Revision 1", note)
-	world.WantParts(t, string(s.Must(world.SariID, "GET /timesheets?format=csv&lang=en&"+world.SarisMonth, "").Bytes), note)
-	world.WantParts(t, string(s.Must(world.SariID, "GET /timesheets?"+world.SarisMonth, "").Bytes), `"minutes_computed":true`)
+	world.WantParts(t, string(s.Must(world.SariID, "GET /timesheets?format=csv&lang=en&"+world.SarisMonth, "").Bytes),
+		note)
+	world.WantParts(t, string(s.Must(world.SariID, "GET /timesheets?"+world.SarisMonth, "").Bytes),
+		`"minutes_computed":true`)
 
 	s.Must(world.AdminID, "POST /corrections", `{"user_id":9,"date":"`+world.Monday+`","code":"sick","reason":"surat"}`)
-	world.WantParts(t, s.Page(world.SariID, "/timesheets?"+world.SarisMonth), "Revision 2", note) // No person has signed her minutes.
+	// No person has signed her minutes.
+	world.WantParts(t, s.Page(world.SariID, "/timesheets?"+world.SarisMonth), "Revision 2", note)
 
 	s.Node.SetUp(t, attendance.PutFact{Content: attendance.Correction{
 		UserID: world.TonoID, Day: world.WeekStart + 1, Session: 1, Code: attendance.OnDuty, Reason: "x",

@@ -21,7 +21,8 @@ func TestBreakOfASchedule(t *testing.T) {
 	r := s.Must(world.AdminID, "PATCH /schedules/1", "{"+hours("14:15")+breaks(noon)+"}")
 	world.WantParts(t, string(r.Bytes), breaks(noon))
 	s.WantSarisRow(world.Monday, deducted)
-	world.WantParts(t, string(s.Must(world.SariID, "GET /timesheets?"+world.SarisMonth, "").Bytes), `"break_minutes":30`)
+	world.WantParts(t, string(s.Must(world.SariID, "GET /timesheets?"+world.SarisMonth, "").Bytes),
+		`"break_minutes":30`)
 
 	// An API client that knows no breaks keeps them.
 	s.Must(world.AdminID, "PATCH /schedules/1", "{"+hours("14:15")+"}")
@@ -43,6 +44,7 @@ func TestNewScheduleCanHaveABreak(t *testing.T) {
 		week   = `"week":[[{"start":"07:00","end":"15:00"}],[],[],[],[],[],[]]`
 		breaks = `"breaks":[[{"start":"12:00","end":"12:30"}],[],[],[],[],[],[]]`
 	)
-	created := s.Must(world.AdminID, "POST /schedules", `{"name":"Kantor","since":"`+world.Monday+`",`+week+`,`+breaks+`}`)
+	created := s.Must(world.AdminID, "POST /schedules",
+		`{"name":"Kantor","since":"`+world.Monday+`",`+week+`,`+breaks+`}`)
 	world.WantParts(t, string(created.Bytes), breaks)
 }

@@ -20,7 +20,8 @@ func TestClubLeavesTheClassWeekAloneUnlessItReplacesIt(t *testing.T) {
 	s.Must(world.AdminID, "PATCH /special-days/1", `{"replaces_class":true}`)
 	s.Must(world.AdminID, "PATCH /special-days/1", `{"name":"PKL"}`)
 	s.WantAni(world.LastFriday, "no_school")
-	s.Want(s.Send(world.AdminID, "PATCH /special-days/1", `{"groups":[],"replaces_class":true}`), http.StatusBadRequest, "")
+	s.Want(s.Send(world.AdminID, "PATCH /special-days/1", `{"groups":[],"replaces_class":true}`),
+		http.StatusBadRequest, "")
 
 	form := fmt.Sprintf("name=PKL&kind=off&pick.%v=on&first=", club)
 	s.Confirm(world.AdminID, "/admin/calendar", form+"2026-11-18")
@@ -29,7 +30,8 @@ func TestClubLeavesTheClassWeekAloneUnlessItReplacesIt(t *testing.T) {
 	s.WantAni("2026-11-19", "no_school")
 	world.WantParts(t, s.Page(world.AdminID, "/admin/time"), "the class week stays", "replaces the class week")
 
-	s.Must(world.AdminID, "POST /special-days", strings.Replace(off, world.LastFriday+`"`, `2026-11-17","replaces_class":true`, 1))
+	s.Must(world.AdminID, "POST /special-days",
+		strings.Replace(off, world.LastFriday+`"`, `2026-11-17","replaces_class":true`, 1))
 	s.WantAni("2026-11-17", "no_school")
 	s.AssignHours(fmt.Sprint(`"group_id":`, club), "15:00", "17:00")
 	s.WantAni("2026-11-22", "no_school")

@@ -26,7 +26,8 @@ func TestExportActions(t *testing.T) {
 	}
 	r = w.Do(world.AdminID, "POST", "/api/v1/export/verify", `{"target":"`+world.CopyName+`"}`)
 	w.Want(r, http.StatusOK, "")
-	if r.At("equal") != false || !strings.Contains(string(r.Bytes), `"want_sum":"ab"`) || !strings.Contains(string(r.Bytes), `"column":"name"`) {
+	if r.At("equal") != false || !strings.Contains(string(r.Bytes), `"want_sum":"ab"`) ||
+		!strings.Contains(string(r.Bytes), `"column":"name"`) {
 		t.Errorf("%s", r.Bytes)
 	}
 	if got, want := strings.Join(f.Calls, "; "), `reset `+world.CopyName+` "empty"; reset `+world.CopyName+` ""; retry `+world.CopyName+` [7 9]; verify `+world.CopyName; got != want {
@@ -46,8 +47,10 @@ func TestExportActions(t *testing.T) {
 			w.Want(w.Do(world.AdminID, "POST", "/api/v1/export/"+path, tc.body), tc.status, tc.code)
 		}
 	}
-	w.Want(w.Do(world.AdminID, "POST", "/api/v1/export/reset", `{"target":"`+world.CopyName+`","how":"drop"}`), 400, "invalid_body")
-	w.Want(w.Do(world.AdminID, "POST", "/api/v1/export/retry", `{"target":"`+world.CopyName+`","seqs":[0]}`), 400, "invalid_body")
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/export/reset", `{"target":"`+world.CopyName+`","how":"drop"}`), 400,
+		"invalid_body")
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/export/retry", `{"target":"`+world.CopyName+`","seqs":[0]}`), 400,
+		"invalid_body")
 	if w.Node.Proposals() != before || len(f.Calls) != calls {
 		t.Error("an invalid request had an effect")
 	}

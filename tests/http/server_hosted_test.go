@@ -150,7 +150,8 @@ func TestCredentialsOfAnotherSchoolOpenNoRoute(t *testing.T) {
 	neighbour := world.New(t)
 	neighbour.Node.SetUp(t, attendance.RotateSecret{Name: "session", Value: bytes.Repeat([]byte{8}, 32)})
 	signedIn := neighbour.TokenOf(world.AdminID)
-	script := world.School{World: neighbour}.Must(world.AdminID, "POST /tokens", `{"name":"Skrip","scope":"api"}`).At("token").(string)
+	script := world.School{World: neighbour}.Must(world.AdminID, "POST /tokens", `{"name":"Skrip","scope":"api"}`).
+		At("token").(string)
 	w := world.New(t).Hosted(world.Smp1)
 
 	for name, header := range map[string][]string{
@@ -198,7 +199,8 @@ func TestPagesOfANeighbourCannotUseTheCookie(t *testing.T) {
 		}
 	}
 	own := auth.Route{Method: http.MethodPost, Path: "/admin/backups/now"}
-	to := visit(w, own, "Cookie", cookie, "Origin", world.Smp1.URL, "Content-Type", world.FormMedia).Header().Get("Location")
+	to := visit(w, own, "Cookie", cookie, "Origin", world.Smp1.URL, "Content-Type", world.FormMedia).Header().
+		Get("Location")
 	if !strings.HasPrefix(to, "/admin/backups") {
 		t.Errorf("the school's own form leads to %q", to)
 	}
@@ -241,7 +243,9 @@ func TestProblemOfTheMachineGoesToTheOperator(t *testing.T) {
 		{func(s *cluster.Status) { s.Nodes[0].LogWrite, s.Nodes[0].SlowDisk = time.Second, true }, "disk_slow",
 			"operator", "on server n1. Find what else uses the disk", health.Warning},
 	} {
-		w.Node.Set(func(n *world.FakeNode) { n.EditStatus = func(s *cluster.Status) { world.KeepOneServer(s); c.fault(s) } })
+		w.Node.Set(func(n *world.FakeNode) {
+			n.EditStatus = func(s *cluster.Status) { world.KeepOneServer(s); c.fault(s) }
+		})
 		page := w.EnglishPage("/admin", `data-warning="`+c.seen+`"`, world.Smp1.Operator)
 		if n := strings.Count(page, "data-warning"); n != 1 {
 			t.Errorf("%s: the school sees %d findings", c.key, n)
@@ -262,7 +266,8 @@ func TestHostedSchoolKeepsWhatItNeedsToLeave(t *testing.T) {
 	own, _ := world.WithKeeper(t)
 	w := own.Hosted(world.Smp1)
 	w.EnglishPage("/admin/backups", "makes backups automatically", "after the last copied backup", world.Smp1.Operator,
-		`action="/admin/backups/now"`, world.BackupName, `href="/admin/backups/sheet"`, "There is a problem with the backups")
+		`action="/admin/backups/now"`, world.BackupName, `href="/admin/backups/sheet"`,
+		"There is a problem with the backups")
 	file := w.EnglishForm("/admin/backups/file", "node=n1&file="+world.BackupName)
 	if file.StatusCode != http.StatusOK || !strings.Contains(file.Header.Get("Content-Disposition"), world.BackupName) {
 		t.Errorf("download: %d %v", file.StatusCode, file.Header)
@@ -331,7 +336,8 @@ func wantProofOfOwnCheckIns(t *testing.T, s world.School) {
 	t.Helper()
 	s.SetClock(world.Monday, "09:50")
 	s.WantWords(world.AniID, "/check-in", "You can check in only at school. Ask the admin")
-	s.WantWords(world.AdminID, "/admin/places", "checks in only inside an area", "no proof of being at", "!still counts")
+	s.WantWords(world.AdminID, "/admin/places", "checks in only inside an area", "no proof of being at",
+		"!still counts")
 	s.Must(world.AdminID, "POST /places", `{"name":"Sekolah","latitude":-6.2,"longitude":106.8,"radius_m":100}`)
 	at := func(latitude string) string {
 		return `{"type":"in","latitude":` + latitude + `,"longitude":106.8,"accuracy_m":10}`
@@ -345,7 +351,8 @@ func wantProofOfOwnCheckIns(t *testing.T, s world.School) {
 	world.WantNone(t, string(s.Must(world.AdminID, "GET /attendances", "").Bytes), `"user_id"`)
 
 	s.Must(world.AniID, "POST /checkins", at("-6.2"))
-	s.Must(world.TeacherID, "POST /checkins", `{"type":"in","user_id":4}`) // She vouches for her pupil, as in a roll call.
+	// She vouches for her pupil, as in a roll call.
+	s.Must(world.TeacherID, "POST /checkins", `{"type":"in","user_id":4}`)
 	_, scan := s.GateScreen()
 	s.Must(world.CitraID, "POST /checkins", world.Arrive, world.NewPhone(t)(scan())...)
 }
@@ -377,7 +384,8 @@ func TestMachinesNeedTheOperator(t *testing.T) {
 	t.Parallel()
 	own, opened := world.New(t), world.Smp1
 	opened.HasMachines = true
-	world.School{World: own}.Form(world.AdminID, "/admin/machines", "serial=ABC123&name=Lobi&direction=schedule", http.StatusSeeOther)
+	world.School{World: own}.Form(world.AdminID, "/admin/machines", "serial=ABC123&name=Lobi&direction=schedule",
+		http.StatusSeeOther)
 
 	for h, want := range map[hosting.Hosting]struct {
 		hint   string

@@ -96,7 +96,8 @@ func TestJobProblems(t *testing.T) {
 	}
 	f.Err = jobs.ErrAway
 	w.Want(w.Get(world.AdminID, "/api/v1/jobs/"+world.JobID), http.StatusServiceUnavailable, "job_unavailable")
-	w.Want(w.Get(world.AdminID, "/api/v1/jobs/"+world.JobID+"/result"), http.StatusServiceUnavailable, "job_unavailable")
+	w.Want(w.Get(world.AdminID, "/api/v1/jobs/"+world.JobID+"/result"), http.StatusServiceUnavailable,
+		"job_unavailable")
 	f.Err = nil
 	w.Want(w.Get(world.AdminID, "/api/v1/jobs/"+world.JobID), http.StatusNotFound, "not_found")
 	w.Want(w.Get(world.AdminID, "/api/v1/jobs/"+world.JobID+"/result"), http.StatusNotFound, "not_found")

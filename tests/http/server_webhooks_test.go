@@ -40,9 +40,11 @@ func TestFailingWebhookIsReportedAndItsEventSkipped(t *testing.T) {
 
 	s.Form(world.AdminID, "/admin/queue/skip", "hook=payroll&seq=1", http.StatusSeeOther)
 	s.Form(world.AdminID, "/admin/queue/skip", "hook=payroll&seq=1", http.StatusConflict)
-	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/admin/audit")), "skipped an event of the webhook payroll #1")
+	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/admin/audit")),
+		"skipped an event of the webhook payroll #1")
 
 	s.Want(s.Send(world.AdminID, "POST /webhooks/skip", `{"name":"payroll","seq":3}`), http.StatusConflict, "not_now")
 	s.Want(s.Send(world.AdminID, "POST /webhooks/skip", `{"name":"other","seq":2}`), http.StatusNotFound, "not_found")
-	world.WantParts(t, string(s.Must(world.AdminID, "POST /webhooks/skip", `{"name":"payroll","seq":2}`).Bytes), `"failed_seq":3`)
+	world.WantParts(t, string(s.Must(world.AdminID, "POST /webhooks/skip", `{"name":"payroll","seq":2}`).Bytes),
+		`"failed_seq":3`)
 }

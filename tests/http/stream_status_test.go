@@ -25,7 +25,9 @@ func TestStreamReportsTheStatusOfItsNode(t *testing.T) {
 	world.WantParts(t, fmt.Sprint(ask(world.TeacherID)["text"]), healthy)
 	world.WantParts(t, fmt.Sprint(ask(world.AniID)["text"]), `"data":{"has_leader":true,"stale":false}`)
 
-	w.Node.Set(func(n *world.FakeNode) { n.EditStatus = func(c *cluster.Status) { c.Leader, c.Fresh.Stale = "", true } })
+	w.Node.Set(func(n *world.FakeNode) {
+		n.EditStatus = func(c *cluster.Status) { c.Leader, c.Fresh.Stale = "", true }
+	})
 	world.WantParts(t, fmt.Sprint(ask(world.AdminID)["text"]), `"has_leader":false,"stale":true`)
 	world.WantParts(t, fmt.Sprint(ask(world.AniID)["text"]), `"data":{"has_leader":false,"stale":true}`)
 }

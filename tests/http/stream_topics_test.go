@@ -228,7 +228,9 @@ func awaitClients(t *testing.T, w *world.World, want int) {
 
 func TestStreamBehindProxy(t *testing.T) {
 	t.Parallel()
-	w := world.New(t, func(c *httpapi.Config) { c.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
+	w := world.New(t, func(c *httpapi.Config) {
+		c.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
+	})
 	cookie := []string{"Cookie", "hadir_session=" + w.TokenOf(world.AniID), "Origin", "https://school.test"}
 	w.Subscribe(0, "", append(cookie, "X-Forwarded-Host", "school.test")...).Next("hello")
 	_, r := w.Dial(0, "", append(cookie, "X-Forwarded-Host", "evil.test")...)
@@ -311,10 +313,16 @@ func TestStreamPermissionsEnd(t *testing.T) {
 		user int
 		act  func(w *world.World)
 	}{
-		"deactivated":        {world.AniID, func(w *world.World) { w.Node.SetUp(w.T, attendance.DeactivateUser{UserID: world.AniID}) }},
-		"signed out":         {world.AniID, func(w *world.World) { w.Node.SetUp(w.T, attendance.BumpSignInEpoch{UserID: world.AniID}) }},
-		"this session ended": {world.AniID, func(w *world.World) { w.Do(world.AniID, "DELETE", "/api/v1/session", "") }},
-		"all signed out":     {world.AdminID, func(w *world.World) { w.Node.SetUp(w.T, attendance.BumpSignInEpoch{}) }},
+		"deactivated": {
+			world.AniID, func(w *world.World) { w.Node.SetUp(w.T, attendance.DeactivateUser{UserID: world.AniID}) },
+		},
+		"signed out": {
+			world.AniID, func(w *world.World) { w.Node.SetUp(w.T, attendance.BumpSignInEpoch{UserID: world.AniID}) },
+		},
+		"this session ended": {
+			world.AniID, func(w *world.World) { w.Do(world.AniID, "DELETE", "/api/v1/session", "") },
+		},
+		"all signed out": {world.AdminID, func(w *world.World) { w.Node.SetUp(w.T, attendance.BumpSignInEpoch{}) }},
 		"another password": {world.TeacherID, func(w *world.World) {
 			w.Node.SetUp(w.T, attendance.SetPassword{UserID: world.TeacherID, PasswordHash: "$argon2id$x"})
 		}},
@@ -480,7 +488,8 @@ func TestProgress(t *testing.T) {
 		})
 		w.Watch.Signal()
 	}
-	ani, budi := w.Subscribe(world.AniID, "topics=attendance,progress"), w.Subscribe(world.BudiID, "topics=attendance,progress")
+	ani := w.Subscribe(world.AniID, "topics=attendance,progress")
+	budi := w.Subscribe(world.BudiID, "topics=attendance,progress")
 	ani.Next("hello")
 	budi.Next("hello")
 	applied(1<<40, 0)

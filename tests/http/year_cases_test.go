@@ -17,9 +17,11 @@ func newJulySchool(t *testing.T) world.School {
 	t.Helper()
 	s := world.NewSchool(t)
 	s.TravelTo("2027-06-18")
-	s.Must(world.AdminID, "POST /special-days", `{"name":"Libur","kind":"off","first":"2027-06-21","last":"2027-07-10"}`)
+	s.Must(world.AdminID, "POST /special-days",
+		`{"name":"Libur","kind":"off","first":"2027-06-21","last":"2027-07-10"}`)
 	s.Form(world.AdminID, "/admin/promotion", "on=2027-07-12&to.1=2&to.2=0", http.StatusSeeOther)
-	s.Must(world.AdminID, "POST /groups/1/join", `{"users":[2],"as_teachers":true,"since":"2027-07-12","until":"2027-07-12"}`)
+	s.Must(world.AdminID, "POST /groups/1/join",
+		`{"users":[2],"as_teachers":true,"since":"2027-07-12","until":"2027-07-12"}`)
 	s.Must(world.AdminID, "POST /groups/2/join", `{"users":[2],"as_teachers":true,"since":"2027-07-12"}`)
 	return s
 }

@@ -20,7 +20,8 @@ func TestListedSignInIsEndedAlone(t *testing.T) {
 	w.Clock.Advance(time.Minute)
 	phone := w.SignIn(world.Emails[world.AniID], world.TestPassword, "User-Agent", world.PhoneAgent).Doc["token"]
 	id := fmt.Sprint(w.AwaitSignIns(t, 2)[0].(map[string]any)["id"])
-	w.WantPage(w.Get(world.AniID, "/account?lang=en"), http.StatusOK, "This device", "Chrome, Android", `value="`+id+`"`)
+	w.WantPage(w.Get(world.AniID, "/account?lang=en"), http.StatusOK, "This device", "Chrome, Android",
+		`value="`+id+`"`)
 	w.Want(w.Do(world.BudiID, "DELETE", "/api/v1/users/4/sessions/"+id, ""), http.StatusNotFound, "not_found")
 	w.Want(w.Do(world.AniID, "DELETE", "/api/v1/users/3/sessions/phone", ""), http.StatusNotFound, "not_found")
 	if !w.IsValid(phone) {
@@ -42,7 +43,8 @@ func TestSignInAndOutWithoutAQuorumAreReplicatedLater(t *testing.T) {
 	w.Node.Set(func(n *world.FakeNode) { n.ListSignIns, n.ProposeErr = true, cluster.ErrNoLeader })
 	w.WantPage(w.Get(world.AniID, "/api/v1/users/3/sessions"), http.StatusOK, `"current":true`)
 	w.Want(w.Do(world.AniID, "DELETE", "/api/v1/session", ""), http.StatusServiceUnavailable, "no_leader")
-	if r := w.PostForm(world.BudiID, "/sign-out", ""); r.StatusCode != http.StatusSeeOther || r.Cookies()[0].MaxAge >= 0 {
+	if r := w.PostForm(world.BudiID, "/sign-out", ""); r.StatusCode != http.StatusSeeOther ||
+		r.Cookies()[0].MaxAge >= 0 {
 		t.Errorf("sign-out of a browser: %d %v", r.StatusCode, r.Cookies())
 	}
 	w.Node.Set(func(n *world.FakeNode) { n.ProposeErr = nil })
@@ -119,7 +121,8 @@ func TestTemporaryPasswordIsChangedAtFirstSignIn(t *testing.T) {
 	w.WantPage(r, http.StatusOK, `"must_change_password":true`)
 	w.Token[world.TeacherID] = fmt.Sprint(r.Doc["token"])
 	for path, want := range map[string]string{"/": "/account", "/dashboard": "/account", "/account": "", "/offline": "", "/pulse": ""} {
-		if r := w.Get(world.TeacherID, path); r.Header.Get("Location") != want || r.StatusCode >= http.StatusBadRequest {
+		if r := w.Get(world.TeacherID, path); r.Header.Get("Location") != want ||
+			r.StatusCode >= http.StatusBadRequest {
 			t.Errorf("%s: %d to %q, want %q", path, r.StatusCode, r.Header.Get("Location"), want)
 		}
 	}
@@ -135,7 +138,8 @@ func TestTemporaryPasswordIsChangedAtFirstSignIn(t *testing.T) {
 	}
 	w.WantPage(change(slip, slip, slip), http.StatusBadRequest, `id="wrong-password"`)
 	w.WantPage(change(slip, own, own+"x"), http.StatusBadRequest, `id="wrong-repeated_password"`)
-	world.WantAbsent(t, w.WantPage(change("wrong", own, own), http.StatusForbidden, "The current password is wrong"), own)
+	world.WantAbsent(t, w.WantPage(change("wrong", own, own), http.StatusForbidden, "The current password is wrong"),
+		own)
 	r = change(slip, own, own)
 	w.WantDone(r, "/account", "password_changed")
 	w.Token[world.TeacherID] = r.Cookies()[0].Value

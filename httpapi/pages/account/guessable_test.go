@@ -44,9 +44,11 @@ func TestPagesRefuseAPasswordOfOwnNames(t *testing.T) {
 	}
 	refused(w.PostForm(world.AdminID, "/admin/people", "name=Dewi+Lestari&role=student&nis=884213&password=Dewi884213"))
 
-	changed := w.PostForm(world.TeacherID, "/account/password", world.PasswordForm(world.TestPassword, world.SoundPhrase, world.SoundPhrase))
+	changed := w.PostForm(world.TeacherID, "/account/password",
+		world.PasswordForm(world.TestPassword, world.SoundPhrase, world.SoundPhrase))
 	w.WantDone(changed, "/account", "password_changed")
-	w.Want(w.Do(world.AdminID, "POST", "/api/v1/users/2/password", `{"password":"`+world.TeacherNIP+`"}`), http.StatusNoContent, "")
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/users/2/password", `{"password":"`+world.TeacherNIP+`"}`),
+		http.StatusNoContent, "")
 	w.Want(w.SignIn(world.TeacherNIP, world.TeacherNIP), http.StatusOK, "")
 }
 
@@ -63,10 +65,12 @@ func TestOwnerOfAGuessablePasswordIsAskedToChangeIt(t *testing.T) {
 	}
 	w.WantPage(w.Get(world.TeacherID, "/account?lang=en"), http.StatusOK, "Others can guess it")
 
-	changed := w.PostForm(world.TeacherID, "/account/password", world.PasswordForm(world.TeacherNIP, world.SoundPhrase, world.SoundPhrase))
+	changed := w.PostForm(world.TeacherID, "/account/password",
+		world.PasswordForm(world.TeacherNIP, world.SoundPhrase, world.SoundPhrase))
 	out := w.Outside(world.ForMembers)
 	out.Token[world.TeacherID] = changed.Cookies()[0].Value
-	world.WantAbsent(t, out.WantPage(out.Get(world.TeacherID, "/api/v1/session"), http.StatusOK), "must_change_password")
+	world.WantAbsent(t, out.WantPage(out.Get(world.TeacherID, "/api/v1/session"), http.StatusOK),
+		"must_change_password")
 }
 
 func TestGuessablePasswordCountsAsWrongFromTheInternet(t *testing.T) {
@@ -102,7 +106,8 @@ func TestGuessablePasswordCountsAsWrongFromTheInternet(t *testing.T) {
 			if out.IsValid(w.Token[world.TeacherID]) || out.IsValid(unchecked) || !out.IsValid(checked) {
 				t.Error("only the session of a sound password must stay valid")
 			}
-			if way.IsOpen && (!w.IsValid(unchecked) || w.SignIn(world.TeacherNIP, world.TeacherNIP).StatusCode != http.StatusOK) {
+			if way.IsOpen && (!w.IsValid(unchecked) ||
+				w.SignIn(world.TeacherNIP, world.TeacherNIP).StatusCode != http.StatusOK) {
 				t.Error("a guessable password is refused at school")
 			}
 
@@ -136,5 +141,6 @@ func TestAdministratorOfAPublicServerCannotLockHerselfOut(t *testing.T) {
 	w.Want(w.Do(world.AdminID, "POST", "/api/v1/users/1/password", change), http.StatusBadRequest, "")
 
 	w.SetHome(home.Settings{})
-	w.WantPage(w.Do(world.AdminID, "POST", "/api/v1/users/1/password", change), http.StatusOK, `"must_change_password":true`)
+	w.WantPage(w.Do(world.AdminID, "POST", "/api/v1/users/1/password", change), http.StatusOK,
+		`"must_change_password":true`)
 }

@@ -37,8 +37,10 @@ func TestPartsOfAPrintoutNameEverybodyOnce(t *testing.T) {
 			t.Errorf("%s names %d pupils in %d parts", first, len(seen), parts)
 		}
 	}
-	s.WantWords(world.AdminID, world.MonthEnd+"/sheets", "Total 1103", "!"+texttest.Phrase(t, "monthend.drafts", "drafts"))
-	world.WantParts(t, s.Get(world.AdminID, world.MonthEnd+"/excel?part=2").Header.Get("Content-Disposition"), "-part-2-of-3.xlsx")
+	s.WantWords(world.AdminID, world.MonthEnd+"/sheets", "Total 1103",
+		"!"+texttest.Phrase(t, "monthend.drafts", "drafts"))
+	world.WantParts(t, s.Get(world.AdminID, world.MonthEnd+"/excel?part=2").Header.Get("Content-Disposition"),
+		"-part-2-of-3.xlsx")
 
 	second := world.NextPartOf(s.Page(world.AdminID, "/admin/links"))
 	s.Node.SetUp(t, attendance.PutGroup{GroupID: 3, RemoveMembers: []uint64{world.FirstPupil}})
@@ -62,8 +64,10 @@ func TestPrincipalClosesALargeSchoolInAJob(t *testing.T) {
 	s := world.NewBulkSchool(t)
 	s.Must(world.AdminID, "POST /duties", `{"user_id":2,"kind":"principal","first":"2026-11-01","last":"2027-06-30"}`)
 	s.Node.SetUp(t, settings.WiderPermissions.Put(true))
-	s.Want(s.Get(world.TeacherID, world.RunBulk(t, s, world.TeacherID, world.MonthEnd, "open=1")), http.StatusConflict, "")
-	s.WantWords(world.TeacherID, world.MonthEnd, "Close and print all", "!"+texttest.Phrase(t, "monthend.partly", "Closed so far"))
+	s.Want(s.Get(world.TeacherID, world.RunBulk(t, s, world.TeacherID, world.MonthEnd, "open=1")),
+		http.StatusConflict, "")
+	s.WantWords(world.TeacherID, world.MonthEnd, "Close and print all",
+		"!"+texttest.Phrase(t, "monthend.partly", "Closed so far"))
 
 	job := world.RunBulk(t, s, world.TeacherID, world.MonthEnd, "open=9999")
 	world.WantParts(t, s.Get(world.TeacherID, job).Header.Get("Location"), world.MonthEnd+"/sheets?did=closed")

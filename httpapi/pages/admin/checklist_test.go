@@ -72,7 +72,8 @@ func TestChecklistIsOnTheFirstPageUntilItIsDone(t *testing.T) {
 	for _, pupil := range []int{world.AniID, world.BudiID, world.CitraID} {
 		want("cards", "open")
 		api("PUT", fmt.Sprintf("/users/%d/identifiers/card", pupil), fmt.Sprintf(`{"value":"056353748%d"}`, pupil))
-		w.WantPage(w.Get(world.AdminID, "/admin/checklist"), http.StatusOK, fmt.Sprintf("%d dari 3 siswa", pupil-world.AniID+1))
+		w.WantPage(w.Get(world.AdminID, "/admin/checklist"), http.StatusOK,
+			fmt.Sprintf("%d dari 3 siswa", pupil-world.AniID+1))
 	}
 	want("cards", "done")
 
@@ -138,7 +139,8 @@ func TestFirstDayHasItsOwnForm(t *testing.T) {
 	s.Must(world.AdminID, "PATCH /settings", `{"counts_from":"undecided"}`)
 	world.WantAbsent(t, s.Page(world.AdminID, "/admin/params"), `name="counts_from"`)
 	s.WantWords(world.AdminID, "/admin/params", "First day that counts not chosen yet")
-	world.WantParts(t, s.Posted(path, "counts_from=besok", http.StatusBadRequest), `id="wrong-counts_from"`, `value="besok"`)
+	world.WantParts(t, s.Posted(path, "counts_from=besok", http.StatusBadRequest), `id="wrong-counts_from"`,
+		`value="besok"`)
 
 	// A coming day is saved at once, and the other settings leave it alone.
 	s.Form(world.AdminID, path, "counts_from="+world.Tuesday, http.StatusSeeOther)
@@ -185,7 +187,8 @@ func TestDevicesShowTheirLastContactAfterARestart(t *testing.T) {
 	secret, _ := w.Do(world.AdminID, "POST", "/api/v1/tokens", `{"name":"Gerbang"}`).Doc["token"].(string)
 	w.WantPage(w.Get(world.AdminID, "/admin/tokens"), http.StatusOK, "Belum ada kontak yang tercatat")
 	w.Do(0, "POST", "/api/v1/checkins", `{"type":"in","user_id":3}`, "Authorization", "Bearer "+secret)
-	w.WantPage(w.Get(world.AdminID, "/admin/tokens"), http.StatusOK, "Terhubung, pukul", "Ada server yang tidak menjawab")
+	w.WantPage(w.Get(world.AdminID, "/admin/tokens"), http.StatusOK, "Terhubung, pukul",
+		"Ada server yang tidak menjawab")
 	w.API.Close(t.Context())
 
 	w = world.New(t, keep)

@@ -116,7 +116,8 @@ func TestAdminPaging(t *testing.T) {
 	w := world.New(t)
 	for i := range 60 {
 		w.Clock.Advance(6 * time.Minute)
-		w.Want(w.CheckIn(world.AniID, fmt.Sprintf("01930000-0000-7000-8000-%012d", i), world.CheckInBody), http.StatusCreated, "")
+		w.Want(w.CheckIn(world.AniID, fmt.Sprintf("01930000-0000-7000-8000-%012d", i), world.CheckInBody),
+			http.StatusCreated, "")
 		w.Node.SetUp(t, attendance.PutUser{Name: fmt.Sprintf("Siswa %d", i), Email: fmt.Sprintf("s%d@x", i), Role: attendance.Student, Active: new(true)})
 		w.Node.SetUp(t, attendance.PutGroup{Name: fmt.Sprintf("K-%d", i), Kind: attendance.Department})
 	}
@@ -139,7 +140,8 @@ func TestAdminPaging(t *testing.T) {
 			t.Errorf("%s: no link to the next page", path)
 			continue
 		}
-		page = w.WantPage(w.Get(world.AdminID, strings.ReplaceAll(link[1], "&amp;", "&")), http.StatusOK, "Halaman pertama")
+		page = w.WantPage(w.Get(world.AdminID, strings.ReplaceAll(link[1], "&amp;", "&")), http.StatusOK,
+			"Halaman pertama")
 		if n := strings.Count(page, marks.mark); n != marks.rest {
 			t.Errorf("%s: %d rows on the second page", path, n)
 		}
@@ -149,7 +151,8 @@ func TestAdminPaging(t *testing.T) {
 func TestPeoplePages(t *testing.T) {
 	t.Parallel()
 	w := world.New(t)
-	w.WantPage(w.Get(world.AdminID, "/admin/people"), http.StatusOK, "Citra", "gone@sekolah.test", "nonaktif", `name="key"`)
+	w.WantPage(w.Get(world.AdminID, "/admin/people"), http.StatusOK, "Citra", "gone@sekolah.test", "nonaktif",
+		`name="key"`)
 	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/admin/people?q=ANI&role=student&active=true"), http.StatusOK, "ani@sekolah.test", `value="ANI"`), "budi@")
 	w.WantPage(w.Get(world.AdminID, "/admin/people?role=boss"), http.StatusBadRequest)
 
@@ -178,7 +181,8 @@ func TestPeoplePages(t *testing.T) {
 
 	// Change, deactivate, reactivate.
 	sent := w.PostForm(world.AdminID, "/admin/people/7", "name=Dewi+S&email=dewi@sekolah.test&role=teacher")
-	world.WantParts(t, w.WantDone(sent, "/admin/people/7", "person_changed"), "Dewi S", "guru", "Data dirinya sudah disimpan")
+	world.WantParts(t, w.WantDone(sent, "/admin/people/7", "person_changed"), "Dewi S", "guru",
+		"Data dirinya sudah disimpan")
 	// Two administrators who have opened the same page each change one field.
 	const showed = "&was.name=Dewi+S&was.email=dewi@sekolah.test&was.role=teacher"
 	sent = w.PostForm(world.AdminID, "/admin/people/7", "name=Dewi+Sri&email=dewi@sekolah.test&role=teacher"+showed)
@@ -232,7 +236,8 @@ func TestGroupAdminPages(t *testing.T) {
 	t.Parallel()
 	w := world.New(t)
 	w.WantPage(w.Get(world.AdminID, "/admin/groups"), http.StatusOK, "X-1", "2 kelas · 3 siswa", "X-2")
-	w.WantPage(w.Get(world.AdminID, "/admin/groups/1"), http.StatusOK, "Wali kelas", "Tambahkan ke kelas", "Hapus kelas")
+	w.WantPage(w.Get(world.AdminID, "/admin/groups/1"), http.StatusOK, "Wali kelas", "Tambahkan ke kelas",
+		"Hapus kelas")
 	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/admin/groups?q=x-2"), http.StatusOK, "X-2"), "X-1")
 	w.WantPage(w.PostForm(world.AdminID, "/admin/groups", "name=&kind=club"), http.StatusBadRequest, `id="wrong-name"`, `id="wrong-kind"`)
 	sent := w.PostForm(world.AdminID, "/admin/groups", "key="+world.Key1+"&name=TU&kind=department")
@@ -244,7 +249,8 @@ func TestGroupAdminPages(t *testing.T) {
 
 	// Members are found by email, id or name. An ambiguous name changes nothing.
 	w.Node.SetUp(t, attendance.PutUser{Name: "Budi Kedua", Email: "budi2@sekolah.test", Role: attendance.Student, Active: new(true)}) // 7
-	sent = w.PostForm(world.AdminID, "/admin/groups/3/join", "as=member&who=ani@sekolah.test%0D%0A%235%0D%0A%0D%0A+Budi+")
+	sent = w.PostForm(world.AdminID, "/admin/groups/3/join",
+		"as=member&who=ani@sekolah.test%0D%0A%235%0D%0A%0D%0A+Budi+")
 	w.WantDone(sent, "/admin/groups/3", "group_joined")
 	if got := w.Members(3, store.Member); !slices.Equal(got, []uint64{world.AniID, world.BudiID, world.CitraID}) {
 		t.Errorf("members %v", got)
@@ -270,7 +276,8 @@ func TestGroupAdminPages(t *testing.T) {
 	if got := w.Members(3, store.Member); !slices.Equal(got, []uint64{world.BudiID, world.CitraID, 7}) {
 		t.Errorf("members %v", got)
 	}
-	w.WantDone(w.PostForm(world.AdminID, "/admin/groups/3/leave", "as=teacher&pick.2=on"), "/admin/groups/3", "group_left")
+	w.WantDone(w.PostForm(world.AdminID, "/admin/groups/3/leave", "as=teacher&pick.2=on"), "/admin/groups/3",
+		"group_left")
 	if got := w.Members(3, store.Responsible); len(got) != 0 {
 		t.Errorf("teachers %v", got)
 	}
@@ -293,7 +300,8 @@ func TestPageDeletesAClassOnlyAfterItsPupilsHaveMoved(t *testing.T) {
 		s.Must(world.AdminID, "POST /groups/3/join", `{"users":[5],"since":"`+since+`"}`)
 		world.WantAbsent(t, s.Page(world.AdminID, page), form)
 		refused := s.Posted(page+"/delete", "", http.StatusConflict)
-		world.WantParts(t, refused, `id="delete" open>`, "This class has pupils", strings.ReplaceAll(list, "&", "&amp;"))
+		world.WantParts(t, refused, `id="delete" open>`, "This class has pupils",
+			strings.ReplaceAll(list, "&", "&amp;"))
 		s.WantWords(world.AdminID, list, "Citra", "!Budi")
 	}
 
@@ -324,7 +332,8 @@ func TestReviewPage(t *testing.T) {
 	world.WantAbsent(t, w.WantDone(w.PostForm(world.AdminID, "/reviews/"+seqs[world.AniID], form), "/reviews", "claim.accepted"), ">Ani<", "Ani <")
 	w.WantDone(w.PostForm(world.AdminID, "/reviews/"+seqs[world.AniID], form), "/reviews", "claim.accepted") // a repeated request
 	w.WantPage(w.PostForm(world.AdminID, "/reviews/"+seqs[world.AniID], "decision=accept"), http.StatusConflict, "Orang lain sudah memutuskannya")
-	w.WantDone(w.PostForm(world.AdminID, "/reviews/"+seqs[world.BudiID], "decision=reject"), "/reviews", "claim.rejected")
+	w.WantDone(w.PostForm(world.AdminID, "/reviews/"+seqs[world.BudiID], "decision=reject"), "/reviews",
+		"claim.rejected")
 	w.WantPage(w.PostForm(world.AdminID, "/reviews/"+seqs[world.CitraID], "decision=perhaps"), http.StatusBadRequest)
 	w.WantPage(w.PostForm(world.AdminID, "/reviews/"+seqs[world.CitraID], "decision=accept&note="+strings.Repeat("x", 1001)), http.StatusBadRequest, `id="wrong-note"`)
 	w.WantPage(w.PostForm(world.TeacherID, "/reviews/"+seqs[world.CitraID], "decision=accept"), http.StatusForbidden)
@@ -384,7 +393,8 @@ func TestParamsPage(t *testing.T) {
 	apply := world.ParamsForm + "&step=apply&seen=" + seen + "&key=" + world.Key1
 	for err, text := range map[error]string{cluster.ErrNoLeader: "Terlalu sedikit server", cluster.ErrUnknown: "Belum ada kepastian"} {
 		w.Node.Set(func(n *world.FakeNode) { n.ProposeErr = err })
-		w.WantPage(w.PostForm(world.AdminID, "/admin/params", apply), http.StatusServiceUnavailable, text, `value="6"`, world.Key1)
+		w.WantPage(w.PostForm(world.AdminID, "/admin/params", apply), http.StatusServiceUnavailable, text, `value="6"`,
+			world.Key1)
 	}
 	w.Node.Set(func(n *world.FakeNode) { n.ProposeErr = nil })
 	w.WantDone(w.PostForm(world.AdminID, "/admin/params", apply), "/admin/params", "params_set")
@@ -412,7 +422,8 @@ func TestParamsPage(t *testing.T) {
 	} {
 		from, to, _ := strings.Cut(change, ">")
 		before := w.Node.Proposals()
-		refused := w.PostForm(world.AdminID, "/admin/params", strings.Replace(world.ParamsForm, from, to, 1)+"&step=apply")
+		refused := w.PostForm(world.AdminID, "/admin/params",
+			strings.Replace(world.ParamsForm, from, to, 1)+"&step=apply")
 		page := w.WantPage(refused, http.StatusBadRequest, fmt.Sprintf(`id="wrong-%s"`, field))
 		if field != "time_zone" {
 			world.WantParts(t, page, `id="advanced" open>`)
@@ -428,7 +439,8 @@ func TestTokensPage(t *testing.T) {
 	w := world.New(t)
 	w.WantPage(w.Get(world.AdminID, "/admin/tokens"), http.StatusOK, "Belum ada perangkat.", `name="pick.1"`)
 	w.WantPage(w.PostForm(world.AdminID, "/admin/tokens", "name=&pick.2=on"), http.StatusBadRequest, `id="wrong-name"`, `name="pick.2" value="on" checked`)
-	w.WantPage(w.PostForm(world.AdminID, "/admin/tokens", "name=gate&pick.99=on"), http.StatusBadRequest, `id="wrong-groups"`)
+	w.WantPage(w.PostForm(world.AdminID, "/admin/tokens", "name=gate&pick.99=on"), http.StatusBadRequest,
+		`id="wrong-groups"`)
 	form := "key=" + world.Key1 + "&name=Gerbang&pick.1=on"
 	page := w.WantPage(w.PostForm(world.AdminID, "/admin/tokens", form), http.StatusCreated, "Kode akses untuk Gerbang", "tidak akan ditampilkan lagi", "X-1")
 	secret := regexp.MustCompile(`hd1\.[A-Za-z0-9_-]+`).FindString(page)
@@ -444,7 +456,8 @@ func TestTokensPage(t *testing.T) {
 	w.WantPage(w.PostForm(world.AdminID, "/admin/tokens", "key="+world.Key2+"&name=Pintu&pick.2=on"), http.StatusServiceUnavailable, "Terlalu sedikit server", `value="Pintu"`, world.Key2, `name="pick.2" value="on" checked`)
 	w.WantPage(w.PostForm(world.AdminID, "/admin/tokens/1/revoke", ""), http.StatusServiceUnavailable, "Terlalu sedikit server", "Gerbang")
 	w.Node.Set(func(n *world.FakeNode) { n.ProposeErr = nil })
-	world.WantParts(t, w.WantDone(w.PostForm(world.AdminID, "/admin/tokens/1/revoke", ""), "/admin/tokens", "revoked"), "dicabut")
+	world.WantParts(t, w.WantDone(w.PostForm(world.AdminID, "/admin/tokens/1/revoke", ""), "/admin/tokens", "revoked"),
+		"dicabut")
 	w.Want(checkIn(world.AniID), http.StatusUnauthorized, "")
 	w.WantPage(w.PostForm(world.AdminID, "/admin/tokens/9/revoke", ""), http.StatusNotFound)
 }
@@ -478,9 +491,11 @@ func TestFormsKeepTheirInputWithoutAQuorum(t *testing.T) {
 					continue // its first step proposes nothing
 				}
 				w.Node.Set(func(n *world.FakeNode) { n.ProposeErr = err })
-				r := w.Do(world.AdminID, "POST", path+"?lang="+lang, "key="+world.Key1+"&"+form.body, "Content-Type", world.FormMedia)
+				r := w.Do(world.AdminID, "POST", path+"?lang="+lang, "key="+world.Key1+"&"+form.body, "Content-Type",
+					world.FormMedia)
 				text := map[string]string{"id": text[0], "en": text[1]}[lang]
-				page := w.WantPage(r, http.StatusServiceUnavailable, text, `name="key" value="`+world.Key1+`"`, form.kept)
+				page := w.WantPage(r, http.StatusServiceUnavailable, text, `name="key" value="`+world.Key1+`"`,
+					form.kept)
 				world.WantAbsent(t, page, "rahasia")
 				if r.Header.Get("Retry-After") == "" {
 					t.Errorf("%s: no Retry-After", path)
@@ -503,7 +518,8 @@ func TestOnlinePage(t *testing.T) {
 	w.Watch.PublishAs("people", "n3", live.EncodePeople(map[uint64]int{world.AniID: 1}))
 	w.WantPage(w.Get(world.AdminID, "/online"), http.StatusOK, `data-topic="presence"`, "3 orang · 5 sambungan",
 		">Ani</a>", "n2, n3", ">Citra</a>", `href="/admin"`)
-	world.WantAbsent(t, w.WantPage(w.Get(world.TeacherID, "/online"), http.StatusOK, ">Ani</span>", "2 orang · 3 sambungan"),
+	world.WantAbsent(t,
+		w.WantPage(w.Get(world.TeacherID, "/online"), http.StatusOK, ">Ani</span>", "2 orang · 3 sambungan"),
 		"Citra", `href="/admin`)
 	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/online/list"), http.StatusOK, ">Citra<"), "<html")
 	w.Watch.PublishAs("people", "n3", live.EncodePeople(map[uint64]int{world.AdminID: 1}))

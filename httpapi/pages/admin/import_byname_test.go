@@ -61,6 +61,7 @@ func TestPreviewExplainsTheEffectOfItsWarnings(t *testing.T) {
 	for i := range 20 {
 		file += fmt.Sprintf("Siswa %d,%d,XI-1,080011110001,%d,pendek\n", i, 100+i, i+1)
 	}
-	w.WantPage(w.Get(world.AdminID, w.Preview(file)), http.StatusOK, "tertulis di 20 baris", "dapat membuka halaman mereka",
+	w.WantPage(w.Get(world.AdminID, w.Preview(file)), http.StatusOK, "tertulis di 20 baris",
+		"dapat membuka halaman mereka",
 		"PIN harus berbeda di semua mesin", "diimpor tanpa kata sandi ini", "Isi kelasnya di daftar lembar")
 }

@@ -14,7 +14,8 @@ import (
 )
 
 func previewCalendar(s world.School, body string) world.Reply {
-	return s.Do(world.AdminID, "POST", "/admin/calendar/preview", body, "Content-Type", world.UploadMedia, "Accept-Language", "en")
+	return s.Do(world.AdminID, "POST", "/admin/calendar/preview", body, "Content-Type", world.UploadMedia,
+		"Accept-Language", "en")
 }
 
 func TestCalendarMessagesNameCausePlaceAndRemedy(t *testing.T) {
@@ -32,7 +33,8 @@ func TestCalendarMessagesNameCausePlaceAndRemedy(t *testing.T) {
 
 	const file = "first,last,name,type,kelas\n2032-01-01,2033-01-01,A,,X\n" +
 		"2032-04-21,,Kartini,Perayaan,\n2032-05-01,,Buruh,,\n2032-05-03,,Rapat,,"
-	s.WantPage(previewCalendar(s, world.CalendarUpload(file)), http.StatusOK, "Ignored columns: “kelas”", `Buruh" checked`,
+	s.WantPage(previewCalendar(s, world.CalendarUpload(file)), http.StatusOK, "Ignored columns: “kelas”",
+		`Buruh" checked`,
 		"Line 2 · It lasts 367 days, longer than the limit of 366", `Kartini">`, "Line 3 · Only an observance",
 		`Rapat">`, "Line 5 · Nothing says that the whole school is closed")
 }
@@ -41,7 +43,8 @@ func TestOrderOfDayAndMonthIsChosenInThePreview(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	const ask = "does not show whether “5/1/2032” begins with the day or the month"
-	page := s.WantPage(previewCalendar(s, world.CalendarUpload("Subject,Start Date\nNyepi,5/1/2032")), http.StatusOK, ask)
+	page := s.WantPage(previewCalendar(s, world.CalendarUpload("Subject,Start Date\nNyepi,5/1/2032")),
+		http.StatusOK, ask)
 	world.WantAbsent(t, page, " checked")
 
 	file := html.UnescapeString(regexp.MustCompile(`name="copy" value="([^"]+)"`).FindStringSubmatch(page)[1])
@@ -87,5 +90,6 @@ func TestCalendarOffersTheFixedNationalHolidaysOnce(t *testing.T) {
 
 	s.SetClock("2027-06-01", "07:00")
 	s.Token[world.AdminID] = ""
-	world.WantParts(t, s.Page(world.AdminID, path), `0" value="2027-06-01 `, `1" value="2027-08-17 `, `5" value="2028-06-01 `)
+	world.WantParts(t, s.Page(world.AdminID, path), `0" value="2027-06-01 `, `1" value="2027-08-17 `,
+		`5" value="2028-06-01 `)
 }

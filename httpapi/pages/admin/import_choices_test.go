@@ -62,7 +62,8 @@ func TestPreviewDescribesASheetByTheRowsThatItStores(t *testing.T) {
 	w := world.NewImportWorld(t)
 	page := w.Preview("Daftar Guru\nnama,nis,peran,kelas,status\n" +
 		"Lama,701,siswa,IX-1,Lulus\n123,702,siswa,IX-2,\nDewi,703,siswa,10.1,\n")
-	sheets := world.Between(t, w.WantPage(w.Get(world.AdminID, page), http.StatusOK), `class="card sheets"`, "</section>")
+	sheets := world.Between(t, w.WantPage(w.Get(world.AdminID, page), http.StatusOK), `class="card sheets"`,
+		"</section>")
 	world.WantParts(t, sheets, "X-1", "Dewi", "1 orang", "Sudah keluar: 1", "Ditolak: 1")
 	world.WantAbsent(t, sheets, "IX-", texttest.Phrase(t, "import.sheet.teachers", "Daftar guru"))
 }
@@ -71,7 +72,8 @@ func TestChangeOfAdministratorsNeedsATick(t *testing.T) {
 	t.Parallel()
 	w := world.NewImportWorld(t)
 	page := w.Preview("nama,email,level\nAni,ani@sekolah.test,admin\n")
-	w.WantPage(w.PostForm(world.AdminID, page, world.ReadsSheet), http.StatusBadRequest, "Menjadi admin", `id="wrong-admins"`)
+	w.WantPage(w.PostForm(world.AdminID, page, world.ReadsSheet), http.StatusBadRequest, "Menjadi admin",
+		`id="wrong-admins"`)
 	w.Work()
 	if w.StoredUser(world.AniID).Role != attendance.Student {
 		t.Fatal("a pupil has become an administrator without the tick")

@@ -84,7 +84,8 @@ func TestPreviewAsksWhoseNumberItIs(t *testing.T) {
 
 	page = w.Next(page, "phone_owner=father&check=on")
 	page = w.Next(page, "phone_owner=parent") // Apply, after another answer
-	w.WantPage(w.Get(world.AdminID, page), http.StatusOK, `value="parent" form="import" required checked`, world.ApplyButton,
+	w.WantPage(w.Get(world.AdminID, page), http.StatusOK, `value="parent" form="import" required checked`,
+		world.ApplyButton,
 		"Orang tua yang ditambah atau diubah: 2.", "kehilangan angka di Excel")
 	wantGuardians(w, "map[]")
 	w.Next(page, "phone_owner=parent")
@@ -108,7 +109,8 @@ func TestImportReplacesACorrectedNumberOnlyOnRequest(t *testing.T) {
 
 	correct()
 	page := w.Preview(list)
-	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, page), http.StatusOK, "1 nomor HP berbeda", "0800-1111-2233"), world.ApplyButton)
+	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, page), http.StatusOK, "1 nomor HP berbeda", "0800-1111-2233"),
+		world.ApplyButton)
 	page = w.Next(page, "phones=replace")
 	w.WantPage(w.Get(world.AdminID, page), http.StatusOK, "1 nomor HP diganti", world.ApplyButton)
 	wantGuardians(w, "map[Ani:[father  +6280099998888]]")

@@ -136,7 +136,8 @@ func TestOutdatedPreviewIsShownAgainInsteadOfApplied(t *testing.T) {
 	if w.Node.Proposals() != before {
 		t.Fatal("the import has made changes that its preview did not show")
 	}
-	w.WantPage(w.Get(world.AdminID, w.Next(page, "")), http.StatusOK, "Sudah diimpor", "Urungkan impor ini", `action="/undo/`)
+	w.WantPage(w.Get(world.AdminID, w.Next(page, "")), http.StatusOK, "Sudah diimpor", "Urungkan impor ini",
+		`action="/undo/`)
 	w.WantMembers(0, "[3 4 7]", "[5]")
 }
 

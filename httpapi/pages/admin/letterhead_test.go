@@ -65,8 +65,10 @@ func TestRefusedLetterheadStoresNeitherTextNorLogo(t *testing.T) {
 
 	longAddress := strings.Replace(world.LogoForm(file.String()), "Mawar", "Mawar"+strings.Repeat("r", 100), 1)
 	for _, form := range []string{world.LogoForm("<svg/>"), longAddress} {
-		w.WantPage(w.Do(world.AdminID, "POST", "/admin/letterhead", form, "Content-Type", world.UploadMedia), http.StatusBadRequest)
-		world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/admin/letterhead"), http.StatusOK), "Jl. Mawar", "/assets/logo")
+		w.WantPage(w.Do(world.AdminID, "POST", "/admin/letterhead", form, "Content-Type", world.UploadMedia),
+			http.StatusBadRequest)
+		world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/admin/letterhead"), http.StatusOK), "Jl. Mawar",
+			"/assets/logo")
 	}
 }
 
@@ -90,5 +92,6 @@ func TestLetterheadAndPrincipalStandOnTheRecap(t *testing.T) {
 	world.WantParts(t, world.WordsOf(page), "Dinas Pendidikan Jl. Raya 1",
 		"Cibadak, 23 November 2026 Principal Dra. Sri, M.Pd. NIP 196801011993032001")
 	world.WantParts(t, page, "&lt;b&gt;Telp")
-	world.WantParts(t, s.Page(world.AdminID, "/admin/letterhead"), "Jl. Raya 1\n&lt;b&gt;Telp</textarea>", `value="Cibadak"`)
+	world.WantParts(t, s.Page(world.AdminID, "/admin/letterhead"), "Jl. Raya 1\n&lt;b&gt;Telp</textarea>",
+		`value="Cibadak"`)
 }

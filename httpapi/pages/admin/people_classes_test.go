@@ -87,7 +87,8 @@ func TestPupilWhoJoinsOrMovesLaterIsListedOnceInTheNewClass(t *testing.T) {
 	page := s.Page(world.AdminID, world.PrintPage)
 	world.WantParts(t, page, "Ani", "Zahra")
 	world.WantNone(t, page, "Budi")
-	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/admin/cards")), "X-1 2 of 2 have a card X-2 2 of 2 have a card")
+	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/admin/cards")),
+		"X-1 2 of 2 have a card X-2 2 of 2 have a card")
 	world.WantNone(t, s.Page(world.AdminID, "/admin/cards/1"), texttest.English(t, "people.no_card"), `id="card"`)
 	world.WantParts(t, s.Page(world.AdminID, "/admin/cards/1?user_id=3"), `id="card"`)
 	s.Want(s.Get(world.AdminID, world.PrintPage+"?only=5-3"), http.StatusBadRequest, "")
@@ -98,7 +99,8 @@ func TestHomeroomTeachersAreSavedAtOnceAndTakeOverWithTheNewYear(t *testing.T) {
 	s := world.NewSchool(t)
 	planNewYear(s)
 	teachersOn := func(group int, days attendance.Day) string {
-		return fmt.Sprint(s.Must(world.AdminID, fmt.Sprintf("GET /groups/%d?date=%s", group, s.Day(days)), "").At("teachers"))
+		return fmt.Sprint(s.Must(world.AdminID, fmt.Sprintf("GET /groups/%d?date=%s", group, s.Day(days)), "").
+			At("teachers"))
 	}
 
 	s.Form(world.AdminID, "/admin/groups/heads", "was.1=2&head.1=1&head.2=3", http.StatusBadRequest)

@@ -22,7 +22,8 @@ func TestUsersSignInWithAnyNameOrNumberButNoCard(t *testing.T) {
 		}
 		w.WantPage(w.SignIn(value[:4]+" "+value[4:], world.TestPassword), http.StatusOK, `"name":"Ani"`)
 		w.Want(w.PostForm(0, "/sign-in", "password=rahasia&login="+value), http.StatusSeeOther, "")
-		w.Want(w.Do(world.AdminID, "DELETE", "/api/v1/users/3/identifiers/"+kind.String(), ""), http.StatusNoContent, "")
+		w.Want(w.Do(world.AdminID, "DELETE", "/api/v1/users/3/identifiers/"+kind.String(), ""),
+			http.StatusNoContent, "")
 		w.Want(w.SignIn(value, world.TestPassword), http.StatusUnauthorized, "unauthenticated")
 	}
 	w.Want(w.Do(0, "POST", "/api/v1/session", `{"email":"ANI@sekolah.test","password":"rahasia"}`), http.StatusOK, "")
@@ -62,7 +63,8 @@ func TestUsersAreFoundByIdentifierWithinTheScope(t *testing.T) {
 		query  string
 		want   int
 	}{
-		{world.AdminID, "identifier=nis:1001", 1}, {world.AdminID, "identifier=nisn:1001", 0}, {world.AdminID, "identifier=nis:10", 0},
+		{world.AdminID, "identifier=nis:1001", 1}, {world.AdminID, "identifier=nisn:1001", 0},
+		{world.AdminID, "identifier=nis:10", 0},
 		{world.AdminID, "identifier=nis:100&group=1", 1}, {world.AdminID, "identifier=nis:100&group=2", 0}, {world.AdminID, "identifier=nis:100&cursor=3", 0},
 		{world.TeacherID, "identifier=nis:100", 1}, {world.TeacherID, "identifier=nis:1001", 0}, {world.TeacherID, "identifier=nis:9", 0}, {world.AdminID, "q=100", 1},
 	} {
@@ -89,7 +91,8 @@ func TestFormsSetAndRemoveIdentifiers(t *testing.T) {
 		t.Errorf("%+v", u)
 	}
 	// A number is an identifier, and never the id of a user.
-	page = w.WantDone(w.PostForm(world.AdminID, "/admin/groups/2/join", "who=3&as=member"), "/admin/groups/2", "group_joined")
+	page = w.WantDone(w.PostForm(world.AdminID, "/admin/groups/2/join", "who=3&as=member"), "/admin/groups/2",
+		"group_joined")
 	world.WantParts(t, page, "Dewi")
 	w.WantPage(w.PostForm(world.AdminID, "/admin/groups/2/join", "who=4&as=member"), http.StatusUnprocessableEntity, "Tidak ada orang yang cocok")
 }

@@ -123,7 +123,8 @@ func TestHomeEndsEarlierLeaversWithOneButton(t *testing.T) {
 	s.AddPupil("Dewi", 1, "2026-11-01")
 	s.AddPupil("Eka", 1, "2026-11-01")
 	leave := func(user any, since string) {
-		s.Must(world.AdminID, "POST /groups/1/join", fmt.Sprintf(`{"users":[%v],"since":%q,"until":%q}`, user, since, since))
+		s.Must(world.AdminID, "POST /groups/1/join",
+			fmt.Sprintf(`{"users":[%v],"since":%q,"until":%q}`, user, since, since))
 	}
 	leave(world.AniID, world.Tuesday)
 	leave(stays, world.Tuesday)
@@ -139,7 +140,8 @@ func TestHomeEndsEarlierLeaversWithOneButton(t *testing.T) {
 
 	s.Form(world.AdminID, "/admin/leavers", fmt.Sprintf("pick.%v=on", stays), http.StatusSeeOther)
 	world.WantAbsent(t, s.Page(world.AdminID, "/admin"), card)
-	if ani, budi := s.StoredUser(world.AniID), s.StoredUser(world.BudiID); ani.Active || budi.LastDay != world.MustDay(t, "2026-11-30") {
+	if ani, budi := s.StoredUser(world.AniID), s.StoredUser(world.BudiID); ani.Active ||
+		budi.LastDay != world.MustDay(t, "2026-11-30") {
 		t.Errorf("the leavers are %+v and %+v", ani, budi)
 	}
 	s.WantWords(world.AdminID, "/admin", "Pupils without a class", "Dewi")

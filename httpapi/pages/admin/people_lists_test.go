@@ -38,7 +38,9 @@ func TestChangesOfListsLeaveTheDayItsAttendanceCodes(t *testing.T) {
 		return world.Enter(fmt.Sprintf("POST /groups/%d/join", group), `{"users":[3],`+dates+`}`)
 	}
 	var (
-		present    = []world.Step{world.GroupHours(2, early), world.Came(world.Tuesday, "06:55"), at(world.Tuesday, "10:00")}
+		present = []world.Step{
+			world.GroupHours(2, early), world.Came(world.Tuesday, "06:55"), at(world.Tuesday, "10:00"),
+		}
 		remove     = world.Enter("PATCH /groups/1", `{"remove_members":[3]}`)
 		add        = world.Enter("PATCH /groups/1", `{"add_members":[3]}`)
 		deactivate = world.Enter("DELETE /users/3", "")
@@ -68,7 +70,10 @@ func TestChangesOfListsLeaveTheDayItsAttendanceCodes(t *testing.T) {
 		{"left out of the whole list", after(world.Enter("PATCH /groups/1", `{"members":[4]}`)), left, 1},
 		{"ended today", after(join(1, `"since":"2026-11-24","until":"2026-11-24"`)), left, 1},
 		{"class deleted", after(world.Enter("DELETE /groups/1", "")), left, 1},
-		{"graduated", after(world.Enter("POST /groups/promote", `{"from":1,"graduate":true,"on":"2026-11-24"}`)), left, 1},
+		{
+			"graduated", after(world.Enter("POST /groups/promote", `{"from":1,"graduate":true,"on":"2026-11-24"}`)),
+			left, 1,
+		},
 		{"missing in a complete list",
 			after(imports("Budi,budi@sekolah.test,student,X-1\n", "deactivate_missing=true")), left, 1},
 		{"removed and added elsewhere", after(remove, world.Enter("PATCH /groups/2", `{"add_members":[3]}`)), moved, 1},
@@ -86,23 +91,36 @@ func TestChangesOfListsLeaveTheDayItsAttendanceCodes(t *testing.T) {
 			after(remove, join(1, `"since":"2026-11-23","until":"2026-11-23"`)), ", , ", 0},
 		{"promotion undone", after(promote, world.Enter("DELETE /groups/1/promotion", "")), moved, 1},
 
-		{"moved to the same hours", []world.Step{world.Came(world.Tuesday, "06:55"), at(world.Tuesday, "10:00"), move}, moved, 2},
+		{
+			"moved to the same hours",
+			[]world.Step{world.Came(world.Tuesday, "06:55"), at(world.Tuesday, "10:00"), move}, moved, 2,
+		},
 		{"absent and removed", []world.Step{at(world.Tuesday, "10:00"), remove}, "?, ?, ", 1},
 		{"sick and deactivated", []world.Step{at(world.Tuesday, "06:00"), sick, deactivate}, "?, sick, ", 1},
 		{"deactivated before school", []world.Step{at(world.Tuesday, "06:00"), deactivate}, "?, , ", 0},
-		{"check-in that waited", []world.Step{at(world.Tuesday, "07:30"), remove, world.Gate("in", world.Tuesday, "06:55")}, left, 1},
-		{"moved before school", []world.Step{world.GroupHours(2, early), at(world.Tuesday, "05:00"), move, world.Came(world.Tuesday, "06:55")},
+		{
+			"check-in that waited",
+			[]world.Step{at(world.Tuesday, "07:30"), remove, world.Gate("in", world.Tuesday, "06:55")}, left, 1,
+		},
+		{"moved before school", []world.Step{
+			world.GroupHours(2, early), at(world.Tuesday, "05:00"), move, world.Came(world.Tuesday, "06:55"),
+		},
 			"?, late 55, ?", 2},
 		{"absent and moved to the afternoon",
-			[]world.Step{world.GroupHours(2, afternoon), at(world.Tuesday, "10:00"), move, world.Came(world.Tuesday, "12:55")}, moved, 2},
+			[]world.Step{
+				world.GroupHours(2, afternoon), at(world.Tuesday, "10:00"), move, world.Came(world.Tuesday, "12:55"),
+			}, moved, 2},
 		{"moved from the afternoon",
-			[]world.Step{world.GroupHours(1, afternoon), at(world.Tuesday, "10:00"), move, world.Came(world.Tuesday, "12:55")}, moved, 1},
+			[]world.Step{
+				world.GroupHours(1, afternoon), at(world.Tuesday, "10:00"), move, world.Came(world.Tuesday, "12:55"),
+			}, moved, 1},
 		{"moved to the afternoon, came, and a note for two days", []world.Step{
 			world.GroupHours(2, afternoon), at(world.Tuesday, "06:00"), move, world.Came(world.Tuesday, "12:55"),
 			world.Enter("POST /notes", `{"user_id":3,"code":"sick","first":"2026-11-24","last":"2026-11-25"}`),
 		}, "?, present, sick", 2},
 		{"sick and moved, and the note changed", []world.Step{
-			world.GroupHours(2, afternoon), at(world.Tuesday, "06:00"), sick, move, world.Enter("PATCH /notes/1", `{"code":"excused"}`),
+			world.GroupHours(2, afternoon), at(world.Tuesday, "06:00"), sick, move,
+			world.Enter("PATCH /notes/1", `{"code":"excused"}`),
 		}, "?, excused, ?", 1},
 		{"moved, and a request approved", []world.Step{
 			world.GroupHours(2, afternoon), at(world.Tuesday, "06:00"),
@@ -110,22 +128,40 @@ func TestChangesOfListsLeaveTheDayItsAttendanceCodes(t *testing.T) {
 			move, world.Enter("PATCH /notes/1", `{"state":"approved"}`),
 		}, "?, sick, ?", 2},
 		{"deactivated between two sessions",
-			[]world.Step{world.GroupHours(1, world.SplitDay), world.Came(world.Tuesday, "06:55"), at(world.Tuesday, "10:00"), deactivate},
+			[]world.Step{
+				world.GroupHours(1, world.SplitDay), world.Came(world.Tuesday, "06:55"), at(world.Tuesday, "10:00"),
+				deactivate,
+			},
 			"?/?, present, ", 1},
 		{"deactivated in the evening of a night",
-			[]world.Step{world.GroupHours(1, night), world.Came(world.Tuesday, "21:55"), at(world.Tuesday, "23:00"), deactivate}, left, 1},
+			[]world.Step{
+				world.GroupHours(1, night), world.Came(world.Tuesday, "21:55"), at(world.Tuesday, "23:00"), deactivate,
+			}, left, 1},
 		{"deactivated in the morning of a night",
-			[]world.Step{world.GroupHours(1, night), world.Came(world.Tuesday, "21:55"), at(wednesday, "01:00"), deactivate}, left, 1},
+			[]world.Step{
+				world.GroupHours(1, night), world.Came(world.Tuesday, "21:55"), at(wednesday, "01:00"), deactivate,
+			}, left, 1},
 
-		{"added and checked in", []world.Step{outside, at(world.Tuesday, "09:00"), add, world.Came(world.Tuesday, "09:01")},
+		{"added and checked in", []world.Step{
+			outside, at(world.Tuesday, "09:00"), add, world.Came(world.Tuesday, "09:01"),
+		},
 			", late 121, ?", 1},
-		{"checked in and added", []world.Step{outside, world.Came(world.Tuesday, "06:55"), at(world.Tuesday, "15:00"), add},
+		{"checked in and added", []world.Step{
+			outside, world.Came(world.Tuesday, "06:55"), at(world.Tuesday, "15:00"), add,
+		},
 			", present, ?", 1},
 		{"added after school", []world.Step{outside, at(world.Tuesday, "15:00"), add}, ", , ?", 0},
-		{"added after school with a date", []world.Step{outside, at(world.Tuesday, "15:00"), join(1, `"since":"2026-11-24"`)},
+		{"added after school with a date", []world.Step{
+			outside, at(world.Tuesday, "15:00"), join(1, `"since":"2026-11-24"`),
+		},
 			", ?, ?", 1},
-		{"added by mistake", []world.Step{outside, at(world.Tuesday, "10:00"), add, at(world.Tuesday, "10:05"), remove}, ", , ", 0},
-		{"activated after school", []world.Step{at(world.Monday, "07:30"), deactivate, at(world.Tuesday, "15:00"), activate},
+		{
+			"added by mistake",
+			[]world.Step{outside, at(world.Tuesday, "10:00"), add, at(world.Tuesday, "10:05"), remove}, ", , ", 0,
+		},
+		{"activated after school", []world.Step{
+			at(world.Monday, "07:30"), deactivate, at(world.Tuesday, "15:00"), activate,
+		},
 			", , ?", 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -162,7 +198,8 @@ func TestChangeOfKindCountsFromTomorrow(t *testing.T) {
 	for _, step := range []world.Step{
 		world.Came(world.Tuesday, "06:55"), world.Enter("PATCH /groups/1", `{"kind":"department"}`),
 		world.Came(wednesday, "06:55"), world.Enter("PATCH /groups/1", `{"kind":"class"}`),
-		world.Came(thursday, "06:55"), world.Enter("PATCH /groups/3", `{"kind":"class"}`), world.Enter("DELETE /groups/3", ""),
+		world.Came(thursday, "06:55"), world.Enter("PATCH /groups/3", `{"kind":"class"}`),
+		world.Enter("DELETE /groups/3", ""),
 	} {
 		step(s)
 	}
@@ -244,7 +281,8 @@ func TestDesksKeepWhoseDayStaysWithTheClass(t *testing.T) {
 			}
 		}
 		s.Must(world.TeacherID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","missing":[3]}`)
-		s.Must(world.TeacherID, "POST /corrections", `{"user_id":3,"date":"2026-11-23","code":"sick","reason":"pulang"}`)
+		s.Must(world.TeacherID, "POST /corrections",
+			`{"user_id":3,"date":"2026-11-23","code":"sick","reason":"pulang"}`)
 		s.WantAni(world.Monday, "sick corrected")
 	}
 }

@@ -25,7 +25,8 @@ func TestEveryListHasOneOrderOfNames(t *testing.T) {
 	s := world.NewSchool(t)
 	s.SetClock(world.Monday, "07:05")
 	pupils := []string{"adi nugraha", "Ahmad Fauzi", "ANDI SAPUTRA", "Élodie Roux", "Mahmud", "Ma'ruf", "ZAKI AKBAR"}
-	s.Must(world.AdminID, "POST /groups/1/join", `{"since":"2026-11-01","users":`+s.AddPupils(true, reversed(pupils)...)+`}`)
+	s.Must(world.AdminID, "POST /groups/1/join",
+		`{"since":"2026-11-01","users":`+s.AddPupils(true, reversed(pupils)...)+`}`)
 	for _, path := range []string{
 		"/groups/1/roll-call", "/api/v1/recap?group_id=1", "/admin/groups/1", "/admin/people", "/admin/cards/1",
 	} {
@@ -42,7 +43,8 @@ func TestEveryListHasOneOrderOfNames(t *testing.T) {
 	} {
 		world.WantOrder(t, path, s.Page(world.AdminID, path), classes...)
 	}
-	choice := regexp.MustCompile(`(?s)<label[^>]*>VIIA\b.*?</select>`).FindString(s.Page(world.AdminID, "/admin/promotion"))
+	choice := regexp.MustCompile(`(?s)<label[^>]*>VIIA\b.*?</select>`).
+		FindString(s.Page(world.AdminID, "/admin/promotion"))
 	world.WantParts(t, choice, "selected>VIIIA<")
 	world.WantParts(t, s.Page(world.AdminID, "/api/v1/groups?q=7a"), `"VIIA"`)
 }
@@ -92,7 +94,8 @@ func TestSearchFindsActivePeopleFirstAndAlways(t *testing.T) {
 		"maruf elan": {"Ma’ruf Élan"}, "MA'RUF\u00a0ÉL": {"Ma’ruf Élan"}, "#5": {"Citra X-2"}, "'": nil,
 	} {
 		var rows []string
-		for _, row := range world.RowPattern.FindAllStringSubmatch(s.Page(world.TeacherID, "/desk?q="+url.QueryEscape(text)), -1) {
+		for _, row := range world.RowPattern.FindAllStringSubmatch(s.Page(world.TeacherID,
+			"/desk?q="+url.QueryEscape(text)), -1) {
 			if strings.HasPrefix(row[1], "found-") {
 				rows = append(rows, world.WordsOf(row[2]))
 			}

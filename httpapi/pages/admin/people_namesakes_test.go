@@ -88,7 +88,8 @@ func TestNamesakeIsFoundByTheNameThatListsShow(t *testing.T) {
 	}
 
 	join := func(who string) string { return "as=member&others=leave&who=" + url.QueryEscape(who) }
-	world.WantParts(t, s.Posted("/admin/groups/1/join", join("Citra (#3)"), http.StatusUnprocessableEntity), "Citra (#3)")
+	world.WantParts(t, s.Posted("/admin/groups/1/join", join("Citra (#3)"), http.StatusUnprocessableEntity),
+		"Citra (#3)")
 	s.Form(world.AdminID, "/admin/groups/1/join", join("Ani (#3)"), http.StatusSeeOther)
 }
 

@@ -19,13 +19,15 @@ func TestMoveOfASelectionNamesWhoWasMoved(t *testing.T) {
 	world.WantParts(t, s.Posted(world.SelectionPath, "do=move&"+picks, http.StatusOK), "Move 3 pupils", `name="pick.4"`)
 
 	form := "key=" + world.Key1 + "&class=2&" + picks
-	world.WantParts(t, world.WordsOf(s.Posted(world.MovePath, form, http.StatusOK)), "Moved 2 pupils to X-2, from", "Guru Not a pupil",
+	world.WantParts(t, world.WordsOf(s.Posted(world.MovePath, form, http.StatusOK)), "Moved 2 pupils to X-2, from",
+		"Guru Not a pupil",
 		"Gone Deactivated", "#99 Not known", "Citra Already in that class")
 	s.WantPupilsOn(2, s.DateIn(0), world.AniID, world.BudiID, world.CitraID)
 	s.WantPupilsOn(1, s.DateIn(-1), world.AniID, world.BudiID)
 
 	before := s.Node.Proposals()
-	world.WantParts(t, world.WordsOf(s.Posted(world.MovePath, form, http.StatusOK)), "Nobody was moved", "Ani Already in that class")
+	world.WantParts(t, world.WordsOf(s.Posted(world.MovePath, form, http.StatusOK)), "Nobody was moved",
+		"Ani Already in that class")
 	if s.Node.Proposals() != before {
 		t.Error("the repeated form has proposed a change")
 	}
@@ -46,7 +48,8 @@ func TestMoveKeepsThePlansOfThoseInTheClass(t *testing.T) {
 	s := world.NewSchool(t)
 	s.Must(world.AdminID, "POST /groups/2/join", `{"users":[3],"since":"`+s.DateIn(7)+`"}`)
 
-	world.WantParts(t, world.WordsOf(s.Posted(world.MovePath, "class=1&pick.3=on&pick.5=on", http.StatusOK)), "Ani Already in that class")
+	world.WantParts(t, world.WordsOf(s.Posted(world.MovePath, "class=1&pick.3=on&pick.5=on", http.StatusOK)),
+		"Ani Already in that class")
 	s.WantPupilsOn(2, s.DateIn(7), world.AniID)
 }
 
@@ -94,7 +97,8 @@ func TestMoveOfOnePupilNamesThePlansThatItCancels(t *testing.T) {
 		page := s.Posted("/admin/people/3/class", "class=2&on="+world.Tuesday, http.StatusOK)
 		world.WantParts(t, world.WordsOf(page), "has cancelled these plans", want, "X-2 pupil · from 24 Nov 2026")
 		s.WantPupilsOn(2, "2026-11-30", world.AniID, world.CitraID)
-		s.WantDone(s.PostForm(world.AdminID, "/admin/people/5/class", "class=3&on="+world.Tuesday), "/admin/people/5", "moved")
+		s.WantDone(s.PostForm(world.AdminID, "/admin/people/5/class", "class=3&on="+world.Tuesday), "/admin/people/5",
+			"moved")
 	}
 }
 
@@ -170,7 +174,8 @@ func TestNewPupilGetsClassAndParent(t *testing.T) {
 		"role":      strings.Replace(newPupilForm, "student", "teacher", 1),
 		"first_day": newPupilForm + "&first_day=2026-02-30",
 	} {
-		world.WantParts(t, s.Posted("/admin/people", form, http.StatusBadRequest), `id="wrong-`+field+`"`, `value="Dewi"`)
+		world.WantParts(t, s.Posted("/admin/people", form, http.StatusBadRequest), `id="wrong-`+field+`"`,
+			`value="Dewi"`)
 	}
 	world.WantParts(t, s.Posted("/admin/people", newPupilForm+"&email=x", http.StatusBadRequest),
 		`value="0812-3456-7890"`, `value="2" selected`, `value="mother" selected`)
@@ -202,7 +207,8 @@ func TestNewTeacherJoinsADepartment(t *testing.T) {
 			return nil
 		}
 	})
-	world.WantParts(t, world.WordsOf(s.Posted("/admin/people", form+"3", http.StatusServiceUnavailable)), "Department not saved")
+	world.WantParts(t, world.WordsOf(s.Posted("/admin/people", form+"3", http.StatusServiceUnavailable)),
+		"Department not saved")
 
 	s.Node.Set(func(n *world.FakeNode) { n.OnPropose = nil })
 	for range 2 {
@@ -255,7 +261,8 @@ func TestTickedPeopleLeaveTheSchoolAfterTheQuestionAboutPastDays(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	const path, picks = "/admin/people/leavers", "pick.1=on&pick.3=on&pick.4=on&pick.6=on"
-	world.WantParts(t, world.WordsOf(s.Posted(world.SelectionPath, "do=leave&"+picks, http.StatusOK)), "Take 2 people out of the school",
+	world.WantParts(t, world.WordsOf(s.Posted(world.SelectionPath, "do=leave&"+picks, http.StatusOK)),
+		"Take 2 people out of the school",
 		"Your own account", "Gone Deactivated")
 	world.WantParts(t, s.Posted(path, picks+"&last_day=soon", http.StatusBadRequest), "wrong-last_day", `name="pick.4"`)
 
@@ -281,7 +288,8 @@ func TestTickedPeopleReturnToTheirClassAfterTheQuestionAboutPastDays(t *testing.
 	leavers := "pick.3=on&pick.4=on&past_since=2026-01-01&last_day=" + s.DateIn(-10)
 	s.Posted("/admin/people/leavers", leavers, http.StatusOK)
 	world.WantParts(t, s.Page(world.AdminID, "/admin/people?active=false"), `name="do" value="return"`)
-	world.WantParts(t, world.WordsOf(s.Posted(world.SelectionPath, "do=return&"+picks, http.StatusOK)), "Reactivate 2 people",
+	world.WantParts(t, world.WordsOf(s.Posted(world.SelectionPath, "do=return&"+picks, http.StatusOK)),
+		"Reactivate 2 people",
 		"Already active")
 	world.WantParts(t, s.Posted(path, picks+"&since=soon", http.StatusBadRequest), "wrong-since", `name="pick.4"`)
 
@@ -289,7 +297,8 @@ func TestTickedPeopleReturnToTheirClassAfterTheQuestionAboutPastDays(t *testing.
 	world.WantParts(t, s.Posted(path, form, http.StatusOK), `name="past_since"`)
 	s.WantPupilsOn(1, s.DateIn(0))
 
-	world.WantParts(t, world.WordsOf(s.Posted(path, form+"&past_since=2026-01-01", http.StatusOK)), "Reactivated 2 people")
+	world.WantParts(t, world.WordsOf(s.Posted(path, form+"&past_since=2026-01-01", http.StatusOK)),
+		"Reactivated 2 people")
 	s.WantPupilsOn(1, s.DateIn(-6))
 	s.WantPupilsOn(1, s.DateIn(-5), world.AniID, world.BudiID)
 }

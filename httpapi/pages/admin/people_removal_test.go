@@ -57,11 +57,13 @@ func TestRemovedPupilIsInNoListUntilThatIsUndone(t *testing.T) {
 	var removal struct{ Seq uint64 }
 	s.Decode(world.AdminID, fmt.Sprintf("POST /users/%d/remove", id), &removal)
 	wantZahraListed(s, id, false)
-	if u := s.Must(world.AdminID, fmt.Sprint("GET /users/", id), ""); u.At("removed") != true || u.At("active") != false {
+	if u := s.Must(world.AdminID, fmt.Sprint("GET /users/", id), ""); u.At("removed") != true ||
+		u.At("active") != false {
 		t.Errorf("the removed user: %s", u.Bytes)
 	}
 	world.WantParts(t, s.Page(world.AdminID, fmt.Sprint("/api/v1/attendances?user_id=", id)), `"type":"in"`)
-	if r := s.Send(world.DeviceID, "POST /checkins", fmt.Sprintf(`{"user_id":%d,"type":"out"}`, id)); r.StatusCode < 400 {
+	if r := s.Send(world.DeviceID, "POST /checkins",
+		fmt.Sprintf(`{"user_id":%d,"type":"out"}`, id)); r.StatusCode < 400 {
 		t.Errorf("she can check out: %s", r.Bytes)
 	}
 	s.WantWords(world.AdminID, "/admin/audit?who=Zahra", "Admin removed Zahra", "who was entered by mistake")
@@ -96,7 +98,8 @@ func TestRemovedPupilBlocksNoNewPersonAndCanBeErased(t *testing.T) {
 	s.Form(world.AdminID, "/admin/people", "name=Zahra&role=student&class=1&nis=2601&card=0563537489&namesake=ask",
 		http.StatusSeeOther)
 	page := fmt.Sprint("/admin/people/", id)
-	s.WantWords(world.AdminID, page, "Entered by mistake", "Erase personal data", "!Sign out everywhere", "!Record sick")
+	s.WantWords(world.AdminID, page, "Entered by mistake", "Erase personal data", "!Sign out everywhere",
+		"!Record sick")
 	s.Form(world.AdminID, page+"/erase", "confirmed=on", http.StatusSeeOther)
 	s.WantWords(world.AdminID, page, "!Undo this removal")
 	world.WantParts(t, s.Page(world.AdminID, "/api/v1/users?identifier=nis:2601"), `"name":"Zahra"`)
@@ -152,7 +155,8 @@ func TestTickedPeopleAreRemovedAfterTheQuestionAboutCheckIns(t *testing.T) {
 	s := world.NewSchool(t)
 	id := addZahra(s)
 	picks := fmt.Sprintf("pick.1=on&pick.4=on&pick.%d=on", id)
-	world.WantParts(t, world.WordsOf(s.Posted(world.SelectionPath, "do=remove&"+picks, http.StatusOK)), "Remove 2 people",
+	world.WantParts(t, world.WordsOf(s.Posted(world.SelectionPath, "do=remove&"+picks, http.StatusOK)),
+		"Remove 2 people",
 		"Already recorded: 1 check-in", "Your own account")
 	world.WantParts(t, s.Posted(removalPath, picks, http.StatusBadRequest), "wrong-confirmed", `name="pick.4"`)
 	s.WantPupilsOn(1, world.Monday, world.AniID, world.BudiID, uint64(id))

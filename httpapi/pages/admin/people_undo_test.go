@@ -64,7 +64,8 @@ func TestDepartureOfTickedPeopleIsUndoneAtOnce(t *testing.T) {
 	}
 
 	s.Must(world.AdminID, undo, "{}")
-	if got := accountOf(s, world.AniID) + accountOf(s, world.BudiID) + s.DayMarks("user_id=3&date="+s.DateIn(-3)); got != before {
+	if got := accountOf(s, world.AniID) + accountOf(s,
+		world.BudiID) + s.DayMarks("user_id=3&date="+s.DateIn(-3)); got != before {
 		t.Errorf("the pupils are %s, want %s", got, before)
 	}
 	world.WantAbsent(t, s.Page(world.AdminID, "/admin/people/4"), `id="departure"`)

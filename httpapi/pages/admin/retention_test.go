@@ -107,14 +107,16 @@ func TestSettingsAskHowLongToKeepOldData(t *testing.T) {
 		`max="50" step="1" value=""`, `max="3650" step="1" value=""`)
 	w.WantPage(w.Get(world.AdminID, "/admin/places"), http.StatusOK, "disimpan sampai lamanya dipilih")
 
-	w.WantDone(w.PostForm(world.AdminID, settings, w.SettingsForm()+"&school_name=SMA&step=apply"), settings, "params_set")
+	w.WantDone(w.PostForm(world.AdminID, settings, w.SettingsForm()+"&school_name=SMA&step=apply"), settings,
+		"params_set")
 	wantNotice(true)
 	form := w.SettingsForm() + "&school_name=SMA"
 	for limits, want := range map[string]string{
 		"&keep_years=3": "sampai 3650", "&coordinate_days=30": "sampai 50",
 		"&keep_years=3&coordinate_days=0": "sampai 3650", "&keep_years=3&coordinate_days=3651": "sampai 3650",
 	} {
-		w.WantPage(w.PostForm(world.AdminID, settings, form+limits+"&step=apply"), http.StatusBadRequest, "dari 1 "+want)
+		w.WantPage(w.PostForm(world.AdminID, settings, form+limits+"&step=apply"), http.StatusBadRequest,
+			"dari 1 "+want)
 	}
 	if page := w.WantPage(w.PostForm(world.AdminID, settings, form+"&keep_years=9&coordinate_days=3650"), http.StatusOK,
 		"tanpa batas"); strings.Contains(page, texttest.Phrase(t, "loss.records", "juga di salinan database")) {
@@ -189,7 +191,8 @@ func TestErasedCoordinatesAreNotReplayed(t *testing.T) {
 		for source, text := range map[string]string{
 			"stream": fmt.Sprint(resumed.Next("event")["text"]),
 			"report": string(w.Get(world.AdminID, report+"/result").Bytes),
-			"file":   string(w.Do(world.AdminID, "GET", "/api/v1/attendances?date="+day, "", "Accept", "text/csv").Bytes),
+			"file": string(w.Do(world.AdminID, "GET", "/api/v1/attendances?date="+day, "", "Accept", "text/csv").
+				Bytes),
 			"search": string(w.Get(world.AdminID, "/api/v1/attendances?q=ani&date="+day).Bytes),
 		} {
 			if !strings.Contains(text, day[:7]) || strings.Contains(text, latitude) != want {

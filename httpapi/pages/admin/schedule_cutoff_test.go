@@ -90,7 +90,8 @@ func TestEachFormOfHoursMovesAnUnchangedCutOffAndRefusesAnEarlyOne(t *testing.T)
 			}
 
 			saved := s.Submit(world.AdminID, c.action, hoursFormOn(t, moved, ""), http.StatusSeeOther)
-			world.WantParts(t, s.MessageAfter(world.AdminID, saved), c.saved, "08:00–14:15 · late from 08:11 · absent from 08:45")
+			world.WantParts(t, s.MessageAfter(world.AdminID, saved), c.saved,
+				"08:00–14:15 · late from 08:11 · absent from 08:45")
 		})
 	}
 }

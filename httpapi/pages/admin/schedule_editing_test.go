@@ -38,7 +38,8 @@ func TestEditOfACalendarEntryKeepsWhatTheUserHasNotChanged(t *testing.T) {
 	if s.WantEntries("[PAS]"); stored() != before {
 		t.Errorf("got %s, want %s", stored(), before)
 	}
-	world.WantParts(t, string(s.Submit(world.AdminID, firstEntry, editForm(s, "end=16.00"), http.StatusBadRequest).Bytes),
+	world.WantParts(t,
+		string(s.Submit(world.AdminID, firstEntry, editForm(s, "end=16.00"), http.StatusBadRequest).Bytes),
 		`id="wrong-end"`)
 
 	off := editForm(s, fmt.Sprintf("kind=off&last=&pick.2=&pick.%v=", club))
@@ -55,7 +56,8 @@ func TestInterruptedEditLeavesExactlyOneCalendarEntry(t *testing.T) {
 	form, stale := editForm(s, "name=Nyepi&first=2026-12-02"), editForm(s, "name=Waisak")
 
 	s.Node.Set(func(n *world.FakeNode) { n.ProposeErr = cluster.ErrNoLeader })
-	world.WantParts(t, string(s.Submit(world.AdminID, firstEntry, form, http.StatusServiceUnavailable).Bytes), `value="Nyepi"`)
+	world.WantParts(t, string(s.Submit(world.AdminID, firstEntry, form, http.StatusServiceUnavailable).Bytes),
+		`value="Nyepi"`)
 	s.Node.Set(func(n *world.FakeNode) { n.ProposeErr = nil })
 	s.WantEntries("[Libur]")
 	for range 2 { // The response to the first one is lost.
@@ -78,7 +80,8 @@ func TestInterruptedEditLeavesExactlyOneCalendarEntry(t *testing.T) {
 func TestEditAsksAboutPastDaysAndNamesTheEntriesThatOverrideIt(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
-	s.Must(world.AdminID, "POST /special-days", fmt.Sprintf(`{"name":"Libur","first":%q,"kind":"off"}`, world.LastFriday))
+	s.Must(world.AdminID, "POST /special-days",
+		fmt.Sprintf(`{"name":"Libur","first":%q,"kind":"off"}`, world.LastFriday))
 	world.WantParts(t, s.Confirm(world.AdminID, firstEntry, editForm(s, "first="+world.Tuesday)), "20 November")
 	s.WantAni(world.LastFriday, world.Unknown)
 	s.WantAni(world.Tuesday, "no_school")
@@ -92,8 +95,10 @@ func TestEditOfAnEntryLeavesALaterEntryWithinIt(t *testing.T) {
 	t.Parallel()
 	const entry = `{"name":%q,"first":%q,"last":%q,"kind":"hours","sessions":[{"start":%q,"end":"11:00"}]}`
 	s := world.NewSchool(t)
-	s.Must(world.AdminID, "POST /special-days", fmt.Sprintf(entry, "Ramadan", world.LastFriday, world.LastFriday, "07:00"))
-	s.Must(world.AdminID, "POST /special-days", fmt.Sprintf(entry, "Ujian", world.LastFriday, world.LastFriday, "08:00"))
+	s.Must(world.AdminID, "POST /special-days",
+		fmt.Sprintf(entry, "Ramadan", world.LastFriday, world.LastFriday, "07:00"))
+	s.Must(world.AdminID, "POST /special-days",
+		fmt.Sprintf(entry, "Ujian", world.LastFriday, world.LastFriday, "08:00"))
 	world.Gate("in", world.LastFriday, "07:30")(s)
 	s.WantAni(world.LastFriday, "present")
 
@@ -113,7 +118,8 @@ func TestSameHolidayIsAddedOnce(t *testing.T) {
 	for range 2 { // The second request is a retry.
 		s.Form(world.AdminID, "/admin/calendar", holiday+"&key="+world.Key1, http.StatusSeeOther)
 	}
-	world.WantParts(t, string(s.Form(world.AdminID, "/admin/calendar", holiday, http.StatusBadRequest).Bytes), `id="wrong-day_off"`)
+	world.WantParts(t, string(s.Form(world.AdminID, "/admin/calendar", holiday, http.StatusBadRequest).Bytes),
+		`id="wrong-day_off"`)
 	s.WantEntries("[Nyepi]")
 
 	s.Must(world.AdminID, "POST /special-days",
@@ -125,8 +131,10 @@ func TestSameHolidayIsAddedOnce(t *testing.T) {
 func TestPageNamesTheDayOnWhichLaterHoursEndTheSavedOnes(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
-	s.Form(world.AdminID, "/admin/schedule", strings.Replace(world.WeekForm, world.Monday, world.Friday, 1), http.StatusSeeOther)
-	saved := s.Form(world.AdminID, "/admin/schedule", strings.Replace(world.WeekForm, world.Monday, world.Tuesday, 1), http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/schedule", strings.Replace(world.WeekForm, world.Monday, world.Friday, 1),
+		http.StatusSeeOther)
+	saved := s.Form(world.AdminID, "/admin/schedule", strings.Replace(world.WeekForm, world.Monday, world.Tuesday, 1),
+		http.StatusSeeOther)
 	world.WantParts(t, s.MessageAfter(world.AdminID, saved), "hanya berlaku sampai", "24 Nov 2026 – 26 Nov 2026")
 	s.WantWords(world.AdminID, "/admin/schedule", "From 24 Nov 2026 until 26 Nov 2026")
 }

@@ -51,7 +51,8 @@ func TestClubOfAnOlderLevelKeepsItsEffect(t *testing.T) {
 	world.StoreEdited(s, func(day *attendance.SpecialDay) { day.ClassWeek = 0 }, func() {
 		s.Must(world.AdminID, "POST /special-days", off)
 	})
-	world.WantAbsent(t, string(s.Must(world.AdminID, "PATCH /special-days/1", `{"name":"PKL"}`).Bytes), "replaces_class")
+	world.WantAbsent(t, string(s.Must(world.AdminID, "PATCH /special-days/1", `{"name":"PKL"}`).Bytes),
+		"replaces_class")
 	s.WantAni(world.LastFriday, "no_school")
 }
 
@@ -134,7 +135,8 @@ func TestNobodyIsAbsentUntilAttendanceCounts(t *testing.T) {
 	wantUncounted := func(line string) {
 		t.Helper()
 		s.WantDayMarks(world.BudiID, world.Monday, "no_school")
-		world.WantParts(t, string(s.Must(world.AdminID, "GET /days?user_id=3", "").Bytes), `"arrived_at":"2026-11-23T02:00`)
+		world.WantParts(t, string(s.Must(world.AdminID, "GET /days?user_id=3", "").Bytes),
+			`"arrived_at":"2026-11-23T02:00`)
 		if recap := s.Must(world.AdminID, "GET /recap?group_id=1&month=2026-11", ""); strings.Contains(
 			strings.ReplaceAll(string(recap.Bytes), `"absent":0`, ""), `"absent"`) {
 			t.Errorf("the recap has an absence: %s", recap.Bytes)

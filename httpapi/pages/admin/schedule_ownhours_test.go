@@ -14,7 +14,8 @@ func TestPageSetsTwoSessionsAndNightsFromAFirstDayOn(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	s.CheckInAt("07:20", world.AniID, "in")
-	split := world.SessionForm(1, "07:00", "12:00") + world.SessionForm(2, "13:00", "16:00") + "1.end.4=11:00&since=" + world.Tuesday
+	split := world.SessionForm(1, "07:00", "12:00") + world.SessionForm(2, "13:00",
+		"16:00") + "1.end.4=11:00&since=" + world.Tuesday
 	for range 2 { // the second is a retry
 		s.Form(world.AdminID, world.ClassHours, split+"&key="+world.Key1, http.StatusSeeOther)
 	}
@@ -69,7 +70,8 @@ func TestHoursChangePastAttendanceCodesOnlyAfterAConfirmation(t *testing.T) {
 func TestEndOfHoursKeepsTheShorterOnesThatBeganWithThem(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
-	s.Form(world.AdminID, world.ClassHours, world.SessionForm(1, "09:00", "14:00")+"since="+world.Tuesday, http.StatusSeeOther)
+	s.Form(world.AdminID, world.ClassHours, world.SessionForm(1, "09:00", "14:00")+"since="+world.Tuesday,
+		http.StatusSeeOther)
 	split := world.SessionForm(1, "07:00", "12:00") + world.SessionForm(2, "13:00", "16:00")
 	s.Form(world.AdminID, world.ClassHours, split+"since="+world.Tuesday+"&through="+world.Tuesday, http.StatusSeeOther)
 	s.SetClock("2026-11-25", "18:00")
@@ -82,7 +84,8 @@ func TestDepartmentHoursThatMissItsPupilsAreRefusedOrMarked(t *testing.T) {
 	s := world.NewSchool(t)
 	hours := world.SessionForm(1, "08:00", "16:00") + "1.day.5=on&since=" + world.Tuesday
 	placement := fmt.Sprint("/admin/hours/own?group_id=", s.AddDepartment("PKL", "3"))
-	world.WantParts(t, string(s.Form(world.AdminID, placement, hours, http.StatusBadRequest).Bytes), `id="wrong-replaces_class"`)
+	world.WantParts(t, string(s.Form(world.AdminID, placement, hours, http.StatusBadRequest).Bytes),
+		`id="wrong-replaces_class"`)
 	s.WantCount("assignments", 1)
 	s.Form(world.AdminID, placement, hours+"&replaces_class=on", http.StatusSeeOther)
 
@@ -105,7 +108,8 @@ func TestDeactivatedMemberDoesNotJustifyDepartmentHours(t *testing.T) {
 	s.Must(world.AdminID, "POST /users", `{"name":"Dewi","role":"student"}`)
 	dormitory := fmt.Sprint("/admin/hours/own?group_id=", s.AddDepartment("Asrama", fmt.Sprint("3,", graduate)))
 	s.Node.SetUp(t, attendance.DeactivateUser{UserID: graduate})
-	refusal := s.Form(world.AdminID, dormitory, world.SessionForm(1, "04:30", "05:30")+"since="+world.Tuesday, http.StatusBadRequest)
+	refusal := s.Form(world.AdminID, dormitory, world.SessionForm(1, "04:30", "05:30")+"since="+world.Tuesday,
+		http.StatusBadRequest)
 	world.WantParts(t, string(refusal.Bytes), `id="wrong-replaces_class"`)
 }
 

@@ -23,7 +23,8 @@ func TestFourAnswersGiveAnUpgradedSiteItsAttendanceCodes(t *testing.T) {
 	s.WantPage(s.Get(world.AdminID, "/dashboard"), http.StatusOK, "Atur jam sekolah", `<i class="present"></i><i class="not_yet">`)
 	s.WantPage(s.Get(world.AdminID, "/admin/schedule"), http.StatusOK, "belum diatur", `value="07:00"`)
 	for range 2 {
-		s.WantDone(s.PostForm(world.AdminID, "/admin/schedule", world.WeekForm+"&key="+world.Key1), "/admin/time", "hours_saved")
+		s.WantDone(s.PostForm(world.AdminID, "/admin/schedule", world.WeekForm+"&key="+world.Key1), "/admin/time",
+			"hours_saved")
 		page := s.WantPage(s.Get(world.AdminID, "/admin/schedule"), http.StatusOK)
 		world.WantParts(t, page, "Senin–Selasa 06.30–14.15 · terlambat mulai 06.46 · alpa mulai 07.30", `name="end.4" value="11:00"`)
 		world.WantAbsent(t, page, texttest.Phrase(t, "schedule.simplifies", "lebih rinci"),
@@ -50,7 +51,8 @@ func TestSchedulePageKeepsEarlierDaysAndInvalidInput(t *testing.T) {
 	world.WantParts(t, saved, "alpa mulai 07.30 · Jumat 06.30–11.00")
 	s.WantAni("2026-11-20", "present")
 	s.WantAni(world.Monday, "late 25")
-	s.WantDone(s.PostForm(world.AdminID, "/admin/schedule/1/delete", "delete="+world.Monday), "/admin/time", "hours_deleted")
+	s.WantDone(s.PostForm(world.AdminID, "/admin/schedule/1/delete", "delete="+world.Monday), "/admin/time",
+		"hours_deleted")
 	s.WantAni(world.Monday, "present")
 	s.Must(world.AdminID, "PATCH /schedules/1", `{`+world.WeekFrom(world.Monday, world.SplitDay)+`}`)
 	s.WantPage(s.Get(world.AdminID, "/admin/schedule"), http.StatusOK, "lebih rinci")
@@ -79,7 +81,8 @@ func TestInterruptedCalendarImportAddsEachSelectedDayOnce(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	preview := func(file string) world.Reply {
-		return s.Do(world.AdminID, "POST", "/admin/calendar/preview", world.CalendarUpload(file), "Content-Type", world.UploadMedia)
+		return s.Do(world.AdminID, "POST", "/admin/calendar/preview", world.CalendarUpload(file), "Content-Type",
+			world.UploadMedia)
 	}
 	s.WantPage(preview("PK"), http.StatusBadRequest, "wrong-calendar")
 	page := s.WantPage(preview(world.Holidays), http.StatusOK, "Lalu", "Jumat, 27 November 2026",
@@ -98,7 +101,8 @@ func TestInterruptedCalendarImportAddsEachSelectedDayOnce(t *testing.T) {
 	s.WantPage(s.PostForm(world.AdminID, "/admin/calendar/import", form.Encode()), http.StatusServiceUnavailable, "Baru sebagian", `Pilkada" checked`)
 	s.Node.Set(func(n *world.FakeNode) { n.ProposeErr = nil })
 	s.WantDone(s.PostForm(world.AdminID, "/admin/calendar/import", form.Encode()), "/admin/time", "days_imported")
-	if got := world.IDs(s.Must(world.AniID, "GET /special-days", ""), "name"); fmt.Sprint(got) != "[Libur Guru Libur Pilkada]" {
+	if got := world.IDs(s.Must(world.AniID, "GET /special-days", ""),
+		"name"); fmt.Sprint(got) != "[Libur Guru Libur Pilkada]" {
 		t.Errorf("calendar: %v", got)
 	}
 	s.WantAni(world.Tuesday, "no_school")
@@ -116,7 +120,8 @@ func TestDashboardShowsTheAttendanceCodesOfThePresentSession(t *testing.T) {
 	s.WantPage(s.Get(world.AdminID, "/dashboard"), http.StatusOK, "1 dari 3 siswa masuk sekolah",
 		">1 terlambat<", ">1 sakit<", ">1 alpa<",
 		`<i class="late"></i><i class="sick">`, `datang"><i class="absent">`)
-	world.WantAbsent(t, s.WantPage(s.Get(world.AdminID, "/groups?show=late"), http.StatusOK, "Terlambat 11 menit"), "Budi", "Citra")
+	world.WantAbsent(t, s.WantPage(s.Get(world.AdminID, "/groups?show=late"), http.StatusOK, "Terlambat 11 menit"),
+		"Budi", "Citra")
 
 	s.Token[world.DisplayID] = "hd1.hall"
 	hash := sha256.Sum256([]byte(s.Token[world.DisplayID]))

@@ -15,7 +15,8 @@ func TestDayOffInAClosedMonthIsAskedAboutAndStaysOnHome(t *testing.T) {
 	s.CloseNovember()
 	s.WantWords(world.AdminID, "/admin", "!"+changed)
 
-	world.WantParts(t, s.Confirm(world.AdminID, "/admin/calendar", "name=Libur&kind=off&first=2026-11-21&last=2026-12-04"),
+	world.WantParts(t,
+		s.Confirm(world.AdminID, "/admin/calendar", "name=Libur&kind=off&first=2026-11-21&last=2026-12-04"),
 		"You entered: Saturday, 21 November 2026 – Friday, 4 December 2026",
 		"10 school days: Saturday, 21 November 2026 – Wednesday, 2 December 2026.", "recorded on 1 day.",
 		"closed month November 2026 (X-1, X-2)")
@@ -55,7 +56,8 @@ func TestCheckInsOfAMachineNeedTheNameOfAClosedMonth(t *testing.T) {
 	w.CloseNovember()
 
 	w.TouchAt(world.Monday, "06:50", "13")
-	page := w.Do(world.AdminID, "POST", world.BundlePath+"/files", world.OnlyFile(w.Attlog()), "Content-Type", world.UploadMedia)
+	page := w.Do(world.AdminID, "POST", world.BundlePath+"/files", world.OnlyFile(w.Attlog()), "Content-Type",
+		world.UploadMedia)
 	w.Work()
 	page = w.Form(world.AdminID, page.Header.Get("Location"), "since=2026-11-02", http.StatusSeeOther)
 	preview := page.Header.Get("Location")
@@ -70,7 +72,8 @@ func TestCheckInsOfAMachineNeedTheNameOfAClosedMonth(t *testing.T) {
 	w.UploadLines()
 	w.Form(world.AdminID, world.BundlePath, "decision=accept&since=2026-12-01", http.StatusSeeOther)
 	w.Work()
-	world.WantParts(t, w.Confirm(world.AdminID, world.BundlePath, "decision=accept&since=2026-11-02"), asked, "2 November 2026")
+	world.WantParts(t, w.Confirm(world.AdminID, world.BundlePath, "decision=accept&since=2026-11-02"), asked,
+		"2 November 2026")
 	w.Work()
 	w.WantAni(world.Tuesday, "present")
 }

@@ -34,7 +34,8 @@ func TestSchoolTimeReadsTrulyForEachKindOfWeek(t *testing.T) {
 		week(usual, usual, usual, usual, day("07:00", "11:20")): tiles + "Monday–Friday. Friday until 11:20. In effect",
 		week(day("06:30", "14:00"), usual, usual, "[]", usual, usual): tiles +
 			"Monday–Wednesday, Friday–Saturday. Monday 06:30–14:00 · late from 06:41 · absent from 07:30. In effect",
-		week(world.SplitDay, world.SplitDay, day("07:00", "12:00")): "Session 2 Start 13:00 Late from 13:11 Absent from 14:00 " +
+		week(world.SplitDay, world.SplitDay,
+			day("07:00", "12:00")): "Session 2 Start 13:00 Late from 13:11 Absent from 14:00 " +
 			"End 17:00 Monday–Wednesday. Wednesday 07:00–12:00 · late",
 		week(night, night): "Absent from 23:00 End, next day 06:00 Monday–Tuesday. In effect since 23 Nov 2026.",
 		week(`[{"start":"07:00","end":"14:00","tolerance":90}]`): "On time until 08:30 Absent from 08:00",
@@ -54,7 +55,8 @@ func TestSchoolTimeInventsNothingForASchoolWithoutHours(t *testing.T) {
 	world.WantParts(t, timeCard(s, "others", ""), "Everyone follows")
 	world.WantAbsent(t, timeCard(s, "days", ""), texttest.English(t, "code.no_school"))
 
-	s.Form(world.AdminID, "/admin/schedule", strings.Replace(world.WeekForm, world.Monday, world.Friday, 1), http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/schedule", strings.Replace(world.WeekForm, world.Monday, world.Friday, 1),
+		http.StatusSeeOther)
 	hours := world.WordsOf(timeCard(s, "hours", ""))
 	world.WantParts(t, hours, "No school hours apply today. From 27 Nov 2026 Monday–Tuesday 06:30–14:15")
 	world.WantAbsent(t, hours, texttest.English(t, "hourfield.start"), texttest.Phrase(t, "time.since", "In effect"))
@@ -63,9 +65,11 @@ func TestSchoolTimeInventsNothingForASchoolWithoutHours(t *testing.T) {
 func TestSchoolTimeAnnouncesEachLaterChangeOfTheSite(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
-	s.Must(world.AdminID, "PATCH /schedules/1", `{`+world.WeekFrom("2026-11-09", world.UsualDay)+`}`) // It changes nothing.
+	// It changes nothing.
+	s.Must(world.AdminID, "PATCH /schedules/1", `{`+world.WeekFrom("2026-11-09", world.UsualDay)+`}`)
 	s.Must(world.AdminID, "POST /schedules", `{"name":"Ujian",`+world.WeekFrom("2026-11-01", world.SplitDay)+`}`)
-	s.Must(world.AdminID, "POST /assignments", `{"to":"site","schedule_id":2,"since":"2026-12-07","until":"2026-12-14"}`)
+	s.Must(world.AdminID, "POST /assignments",
+		`{"to":"site","schedule_id":2,"since":"2026-12-07","until":"2026-12-14"}`)
 	s.AssignHours(`"group_id":1`, "13:00", "17:30")
 	hours := world.WordsOf(timeCard(s, "hours", ""))
 	world.WantParts(t, hours,
@@ -99,7 +103,8 @@ func TestSchoolTimeDrawsTheBellsOfEachDay(t *testing.T) {
 	const plan = "bell_start=07:00&bell_minutes=45&bell_count=2&after_0=1&break_0=15&pick.0=on&pick.7=on"
 	s.WantDone(s.PostForm(world.AdminID, "/admin/bells", plan), "/admin/time", "bells_saved")
 	card := timeCard(s, "bells", "")
-	world.WantParts(t, card, `aria-label="Period 1: 07:00–07:45. Period 2: 08:00–08:45. "`, `<svg x="50.0%" width="37.5%">`)
+	world.WantParts(t, card, `aria-label="Period 1: 07:00–07:45. Period 2: 08:00–08:45. "`,
+		`<svg x="50.0%" width="37.5%">`)
 	world.WantParts(t, world.WordsOf(card), "Monday 07:00–08:45", "Saturday no lessons Special hours 07:00–08:45")
 	world.WantAbsent(t, card, texttest.English(t, "weekday.6"), "style=")
 }
@@ -158,7 +163,8 @@ func TestSchoolTimeMarksTheDaysAsTheyAreEvaluated(t *testing.T) {
 func TestCalendarLeadsToItsSectionOfSchoolTime(t *testing.T) {
 	t.Parallel()
 	const want = "/admin/time?did=days_imported#days"
-	if got := world.NewSchool(t).Get(world.AdminID, "/admin/calendar?did=days_imported").Header.Get("Location"); got != want {
+	if got := world.NewSchool(t).Get(world.AdminID, "/admin/calendar?did=days_imported").
+		Header.Get("Location"); got != want {
 		t.Errorf("the calendar leads to %q, want %q", got, want)
 	}
 }

@@ -36,7 +36,8 @@ func TestSpecialHoursAskBeforeTheyLengthenFriday(t *testing.T) {
 	world.WantParts(t, s.Page(world.AdminID, "/admin/time"), "Friday until 10:30")
 	world.Gate("in", world.LastFriday, "07:20")(s)
 	world.Gate("out", world.LastFriday, "10:35")(s)
-	world.WantAbsent(t, string(s.Must(world.AdminID, "GET /days?user_id=3&date="+world.LastFriday, "").Bytes), `"left_early"`)
+	world.WantAbsent(t, string(s.Must(world.AdminID, "GET /days?user_id=3&date="+world.LastFriday, "").Bytes),
+		`"left_early"`)
 }
 
 func TestSpecialHoursThatCoverOnlyDaysOffAreRefused(t *testing.T) {
@@ -44,7 +45,9 @@ func TestSpecialHoursThatCoverOnlyDaysOffAreRefused(t *testing.T) {
 	const hours = "name=Pengganti&kind=hours&start=08:00&tolerance=10&absent_from=09:00&end=10:00"
 	s := world.NewSchool(t)
 	s.Form(world.AdminID, "/admin/calendar", "name=Nyepi&kind=off&first="+world.Tuesday, http.StatusSeeOther)
-	for _, days := range []string{"&first=" + world.Sunday, "&first=" + world.Sunday + "&pick.1=on", "&first=" + world.Tuesday} {
+	for _, days := range []string{
+		"&first=" + world.Sunday, "&first=" + world.Sunday + "&pick.1=on", "&first=" + world.Tuesday,
+	} {
 		refused := s.Form(world.AdminID, "/admin/calendar", hours+days+"&keep_days_off=on", http.StatusBadRequest)
 		world.WantParts(t, string(refused.Bytes), `id="wrong-keep_days_off"`, `value="Pengganti"`)
 	}
@@ -52,7 +55,8 @@ func TestSpecialHoursThatCoverOnlyDaysOffAreRefused(t *testing.T) {
 
 	s.Form(world.AdminID, "/admin/calendar", hours+"&first="+world.Sunday+"&pick.1=on", http.StatusSeeOther)
 	s.WantAni(world.Sunday, "not_yet")
-	s.Form(world.AdminID, "/admin/calendar", hours+"&first="+world.Monday+"&last="+world.Tuesday+"&keep_days_off=on", http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/calendar", hours+"&first="+world.Monday+"&last="+world.Tuesday+"&keep_days_off=on",
+		http.StatusSeeOther)
 	s.WantAni(world.Tuesday, "no_school")
 }
 

@@ -96,10 +96,12 @@ func TestNewYearLeadsFromThePromotionToTheGraduates(t *testing.T) {
 	s.Form(world.AdminID, "/admin/aside", "aside=2027.cards", http.StatusSeeOther)
 	s.WantWords(world.AdminID, "/admin", "1 pupil has no card")
 
-	s.Must(world.AdminID, "POST /special-days", `{"name":"Libur","kind":"off","first":"2027-06-28","last":"2027-07-11"}`)
+	s.Must(world.AdminID, "POST /special-days",
+		`{"name":"Libur","kind":"off","first":"2027-06-28","last":"2027-07-11"}`)
 	wantOpenYearSteps(s, "holidays duties")
 	s.Must(world.AdminID, "POST /special-days", `{"name":"Kemerdekaan","kind":"off","first":"2027-08-17"}`)
-	s.Form(world.AdminID, "/admin/duties/fill", "teacher.principal.0.1=2&first.principal.0.1=2027-07-01", http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/duties/fill", "teacher.principal.0.1=2&first.principal.0.1=2027-07-01",
+		http.StatusSeeOther)
 	s.WantWords(world.AdminID, "/admin", "!"+texttest.Phrase(t, "adminhome.lapse", "assign someone new"))
 
 	s.TravelTo("2027-07-12")
@@ -151,7 +153,8 @@ func TestUnrelatedSaveNamesNoNextStep(t *testing.T) {
 	s := world.NewSchool(t, world.WithoutDemo)
 	s.TravelTo("2027-06-21")
 	saved := s.Form(world.AdminID, "/admin/people/3", "name=Anita&was.name=Ani", http.StatusSeeOther)
-	s.WantWords(world.AdminID, saved.Header.Get("Location"), "Anita", "!"+texttest.Phrase(t, "checklist.next", "Next: "))
+	s.WantWords(world.AdminID, saved.Header.Get("Location"), "Anita",
+		"!"+texttest.Phrase(t, "checklist.next", "Next: "))
 }
 
 func TestEarlyGraduationIsNotTheFirstDayOfTheNewYear(t *testing.T) {

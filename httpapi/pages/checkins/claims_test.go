@@ -33,7 +33,8 @@ func TestFloodOfClaimsOpensOneReviewInEachSession(t *testing.T) {
 	world.HoursOn(world.Tuesday, world.SplitDay)(s)
 	morning := s.Claim(world.AniID, "06:55", "")
 	for i := range 100 {
-		r := s.Send(world.AniID, "POST /checkins", world.Offline("in", world.Tuesday, fmt.Sprintf("%02d:%02d", 6+i/20, i%20*3)))
+		r := s.Send(world.AniID, "POST /checkins",
+			world.Offline("in", world.Tuesday, fmt.Sprintf("%02d:%02d", 6+i/20, i%20*3)))
 		s.Want(r, http.StatusUnprocessableEntity, "claim_exists")
 	}
 	afternoon := s.Claim(world.AniID, "12:20", "")
@@ -114,12 +115,15 @@ func TestClaimShowsThatItsPhoneWasOnlineAndOthersCheckedIn(t *testing.T) {
 	s.Page(world.AniID, "/")
 	s.SetClock(world.Tuesday, "07:40")
 	s.Claim(world.AniID, "06:55", "")
-	world.WantParts(t, string(s.Must(world.AdminID, "GET /reviews", "").Bytes), `"online_at":"2026-11-24T00:30:00.000Z"`, `"others":1`)
-	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/reviews")), "was online at 07:30", "1 check-in got through")
+	world.WantParts(t, string(s.Must(world.AdminID, "GET /reviews", "").Bytes),
+		`"online_at":"2026-11-24T00:30:00.000Z"`, `"others":1`)
+	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/reviews")), "was online at 07:30",
+		"1 check-in got through")
 
 	s.Page(world.BudiID, "/")
 	s.Claim(world.BudiID, "07:00", "")
-	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/reviews")), "not seen by a server", "no check-in got through")
+	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/reviews")), "not seen by a server",
+		"no check-in got through")
 	if got := s.Must(world.AdminID, "GET /outages", "").At("items.0"); got != nil {
 		t.Errorf("a phone that was online is part of an outage: %v", got)
 	}

@@ -41,16 +41,20 @@ func TestEveryViewShowsTheEarliestReceipt(t *testing.T) {
 		proposeAnisCopy(s, world.Monday, "07:09")
 		s.WantAni(world.Monday, "present")
 		const seen = `"first_seen_at":"2026-11-23T00:09:00.000Z"`
-		world.WantParts(t, string(s.CheckIn(world.AniID, world.Key1, `{"type":"in"}`).Bytes), `"status":"accepted"`, seen)
-		world.WantParts(t, string(s.Must(world.AniID, "GET /checkins/"+world.Key1, "").Bytes), `"status":"accepted"`, seen)
-		world.WantParts(t, string(s.Must(world.AdminID, "GET /attendances?user_id=3&from="+world.Monday, "").Bytes), seen)
+		world.WantParts(t, string(s.CheckIn(world.AniID, world.Key1, `{"type":"in"}`).Bytes),
+			`"status":"accepted"`, seen)
+		world.WantParts(t, string(s.Must(world.AniID, "GET /checkins/"+world.Key1, "").Bytes),
+			`"status":"accepted"`, seen)
+		world.WantParts(t, string(s.Must(world.AdminID, "GET /attendances?user_id=3&from="+world.Monday, "").Bytes),
+			seen)
 		world.WantParts(t, string(s.Must(world.AdminID, fmt.Sprint("GET /logs?after=", first.Doc["seq"]), "").Bytes),
 			fmt.Sprint(`"copy_of":`, first.Doc["seq"]))
 
 		records := world.WordsOf(s.Page(world.AdminID, "/records"))
 		world.WantParts(t, records, "07:09:00", "1 recorded today")
 		world.WantAbsent(t, records, "Duplicate")
-		world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/admin/audit?kind=all")), "A server had received the check-in of Ani")
+		world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/admin/audit?kind=all")),
+			"A server had received the check-in of Ani")
 	}
 }
 

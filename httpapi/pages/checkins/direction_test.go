@@ -14,7 +14,8 @@ import (
 // addAfternoonClass ends the site's day at 12:00, and gives Citra's class the hours from 13:15 to 17:45.
 func addAfternoonClass(s world.School) {
 	s.T.Helper()
-	s.Must(world.AdminID, "PATCH /schedules/1", `{`+world.WeekFrom("2026-11-01", `[{"start":"07:00","end":"12:00"}]`)+`}`)
+	s.Must(world.AdminID, "PATCH /schedules/1",
+		`{`+world.WeekFrom("2026-11-01", `[{"start":"07:00","end":"12:00"}]`)+`}`)
 	afternoon := world.WeekFrom("2026-11-01", `[{"start":"13:15","end":"17:45"}]`)
 	s.Must(world.AdminID, "POST /schedules", `{"name":"Siang",`+afternoon+`}`)
 	s.Must(world.AdminID, "POST /assignments", `{"to":"group","group_id":2,"schedule_id":2,"since":"2026-11-01"}`)
@@ -86,8 +87,10 @@ func TestOwnPageOffersTheDirectionOfTheSchedule(t *testing.T) {
 		pupil      int
 		want       string
 	}{
-		{world.Monday, "11:29", world.AniID, "in"}, {world.Monday, "12:30", world.AniID, "out"}, {world.Monday, "12:30", world.CitraID, "in"},
-		{world.Monday, "17:45", world.CitraID, "out"}, {world.Tuesday, "00:30", world.AniID, "out"}, {world.Tuesday, "05:00", world.AniID, "in"},
+		{world.Monday, "11:29", world.AniID, "in"}, {world.Monday, "12:30", world.AniID, "out"},
+		{world.Monday, "12:30", world.CitraID, "in"},
+		{world.Monday, "17:45", world.CitraID, "out"}, {world.Tuesday, "00:30", world.AniID, "out"},
+		{world.Tuesday, "05:00", world.AniID, "in"},
 	} {
 		s.SetClock(step.day, step.clock)
 		world.WantParts(t, s.Page(step.pupil, "/"), `data-first="`+step.want+`"`)

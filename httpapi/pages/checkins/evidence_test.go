@@ -17,8 +17,14 @@ func TestCheckInHasEvidenceAndIsNeverRefusedForIt(t *testing.T) {
 		who                        int
 		body, json, csv, text, row string
 	}{
-		{world.AniID, world.AtSchool, `"inside","by":"self"`, "inside,self", "inside the area", "At school phone, ± 12 m"},
-		{world.AniID, world.InBed, `"outside","by":"self"`, "outside,self", "outside the area", "▲ Outside the area phone, ± 30 m"},
+		{
+			world.AniID, world.AtSchool, `"inside","by":"self"`, "inside,self", "inside the area",
+			"At school phone, ± 12 m",
+		},
+		{
+			world.AniID, world.InBed, `"outside","by":"self"`, "outside,self", "outside the area",
+			"▲ Outside the area phone, ± 30 m",
+		},
 		{
 			world.AniID, world.InParis, `"outside","by":"self"`, "outside,self", "outside the area",
 			"▲ Outside the area phone, ± 5 km",
@@ -43,7 +49,8 @@ func TestCheckInHasEvidenceAndIsNeverRefusedForIt(t *testing.T) {
 		created := s.Must(tc.who, "POST /checkins", body)
 		s.Must(world.AdminID, "DELETE /places/1", "")
 		for _, r := range []world.Reply{created, s.Send(world.AniID, "POST /checkins", `{"type":"in"}`), s.Must(world.TeacherID, "GET /attendances", "")} {
-			world.WantParts(t, string(r.Bytes), `"evidence":{"place":`+strings.Replace(tc.json, ",", `,"gate_code":false,"device":"none",`, 1)+`}`)
+			world.WantParts(t, string(r.Bytes),
+				`"evidence":{"place":`+strings.Replace(tc.json, ",", `,"gate_code":false,"device":"none",`, 1)+`}`)
 		}
 		file := s.Must(world.TeacherID, "GET /attendances?format=csv", "")
 		world.WantParts(t, string(file.Bytes), ","+tc.csv+",false,none,false\r\n")
@@ -69,7 +76,8 @@ func TestRollCallShowsThatTheArrivalWasOutsideAfterASecondCheckIn(t *testing.T) 
 func TestLocationIsUnknownWithoutAPlace(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
-	world.WantParts(t, string(s.Must(world.AniID, "POST /checkins", `{"type":"in",`+world.InParis+`}`).Bytes), `"evidence":{"place":"unknown"`)
+	world.WantParts(t, string(s.Must(world.AniID, "POST /checkins", `{"type":"in",`+world.InParis+`}`).Bytes),
+		`"evidence":{"place":"unknown"`)
 	world.WantParts(t, s.Page(world.AdminID, "/doubts"), "There is no area yet")
 }
 
@@ -106,7 +114,8 @@ func TestClaimFromBedIsFlaggedBeforeAndAfterItsReview(t *testing.T) {
 	claim := s.Must(world.AniID, "POST /checkins", fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q,%s}`, world.Local(world.Tuesday, "07:09"), world.InBed))
 	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/reviews")), "outside the area")
 	s.Must(world.AdminID, fmt.Sprint("POST /reviews/", claim.Doc["seq"]), `{"decision":"accept"}`)
-	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/doubts")), "Outside the area 1 Ani X-1 · Arrived 07:09, without a signal")
+	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/doubts")),
+		"Outside the area 1 Ani X-1 · Arrived 07:09, without a signal")
 }
 
 func TestInvalidPlaceNamesItsField(t *testing.T) {

@@ -174,7 +174,8 @@ func TestSchoolWithOneServerSeesNoNodeNames(t *testing.T) {
 		}
 		world.WantAbsent(t, world.WordsOf(page), "n1", texttest.English(t, "records.received"))
 	}
-	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/records")), "Duplicate first at 06:50:00", "3 recorded today")
+	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/records")), "Duplicate first at 06:50:00",
+		"3 recorded today")
 }
 
 func TestRefreshOmitsTheRowsThatThePageHas(t *testing.T) {
@@ -188,7 +189,8 @@ func TestRefreshOmitsTheRowsThatThePageHas(t *testing.T) {
 	const ani, budi = "06:50:00 Ani X-1 n1 No location phone Arrived", "06:50:00 Budi X-1 n1 No location phone Arrived"
 	refresh := "/records/rows?epoch=" + position[1] + "&after=" + position[2]
 	wantRecordRows(s, world.AdminID, refresh, budi)
-	world.WantParts(t, s.Page(world.AdminID, refresh), fmt.Sprintf(`</tr><tr data-known="%v %v"></tr></tbody>`, second, first))
+	world.WantParts(t, s.Page(world.AdminID, refresh),
+		fmt.Sprintf(`</tr><tr data-known="%v %v"></tr></tbody>`, second, first))
 	wantRecordRows(s, world.AdminID, "/records/rows?epoch=before-a-restore&after="+position[2],
 		budi, ani, "06:50:00 Citra X-2 n1 No location phone Arrived")
 }
@@ -196,7 +198,8 @@ func TestRefreshOmitsTheRowsThatThePageHas(t *testing.T) {
 func TestOnlyTheFirstPageWithTodayIsLive(t *testing.T) {
 	t.Parallel()
 	s := newBusyCampus(t)
-	world.WantParts(t, s.Page(world.AdminID, "/records?q=ani&from="+world.Monday), `data-poll="/records/rows?from=`+world.Monday+`&amp;q=ani"`)
+	world.WantParts(t, s.Page(world.AdminID, "/records?q=ani&from="+world.Monday),
+		`data-poll="/records/rows?from=`+world.Monday+`&amp;q=ani"`)
 	for _, query := range []string{"date=" + world.Monday, "from=2099-01-01", "cursor=1.1.1"} {
 		world.WantAbsent(t, s.Page(world.AdminID, "/records?"+query), "data-live", `id="totals"`)
 	}

@@ -18,7 +18,8 @@ import (
 // wantProof sends a check-in and checks its evidence. Then it advances the clock by ten minutes.
 func wantProof(s world.School, who int, body string, header []string, gateCode bool, device string) {
 	s.T.Helper()
-	world.WantParts(s.T, string(s.Must(who, "POST /checkins", body, header...).Bytes), fmt.Sprintf(`"gate_code":%t,"device":%q`, gateCode, device))
+	world.WantParts(s.T, string(s.Must(who, "POST /checkins", body, header...).Bytes),
+		fmt.Sprintf(`"gate_code":%t,"device":%q`, gateCode, device))
 	s.Clock.Advance(10 * time.Minute)
 }
 
@@ -27,7 +28,8 @@ func TestGateCodeAndPhoneAreShownAsEvidence(t *testing.T) {
 	s := world.NewCampus(t)
 	_, scan := s.GateScreen()
 	wantProof(s, world.AniID, `{"type":"in",`+world.AtSchool+`}`, world.NewPhone(t)(scan()), true, "known")
-	world.WantParts(t, string(s.Must(world.TeacherID, "GET /attendances?format=csv", "").Bytes), ",inside,self,true,known,false\r\n")
+	world.WantParts(t, string(s.Must(world.TeacherID, "GET /attendances?format=csv", "").Bytes),
+		",inside,self,true,known,false\r\n")
 	world.WantParts(t, string(s.Must(world.AdminID, "GET /logs", "").Bytes), `"gate_code":true,"device":"known"`)
 	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/records")), "At school phone, ± 12 m · gate code")
 	for _, path := range []string{"/groups/1", "/people/3/days/" + world.Tuesday} {
@@ -49,7 +51,8 @@ func TestGateCodeCountsOnlyFreshFromAValidScreenAndForOneself(t *testing.T) {
 	wantProof(s, world.TeacherID, `{"type":"in","user_id":3}`, world.NewPhone(t)(scan()), false, "none")
 	wantProof(s, world.DeviceID, `{"type":"in","user_id":3}`, world.NewPhone(t)(scan()), false, "none")
 	wantProof(s, world.AniID, world.Arrive, with("9"+scan()), false, "none")
-	wantProof(s, world.AniID, world.Arrive, with(proof.GateCode(nil, id, attendance.MillisOf(s.Clock.Now()))), false, "none")
+	wantProof(s, world.AniID, world.Arrive, with(proof.GateCode(nil, id, attendance.MillisOf(s.Clock.Now()))), false,
+		"none")
 	s.Must(world.AdminID, fmt.Sprint("DELETE /tokens/", id), "")
 	wantProof(s, world.AniID, world.Arrive, with(scan()), false, "none")
 }
@@ -75,7 +78,8 @@ func TestClaimHasAGateCodeOnlyIfThatIsFreshAtBothTimes(t *testing.T) {
 		clock, code string
 		want        bool
 	}{{"06:50:05", photo, false}, {"06:50:05", scan(), false}, {"07:29:58", scan(), true}} {
-		claim := s.Must(world.AniID, "POST /checkins", world.Offline("in", world.Tuesday, tc.clock), proof.GateCodeHeader, tc.code)
+		claim := s.Must(world.AniID, "POST /checkins", world.Offline("in", world.Tuesday, tc.clock),
+			proof.GateCodeHeader, tc.code)
 		if got := tapOf(s, claim).Proof.GateCode; got != tc.want {
 			t.Errorf("%+v: %t", tc, got)
 		}

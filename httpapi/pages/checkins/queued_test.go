@@ -64,7 +64,8 @@ func TestQueuedCheckIn(t *testing.T) {
 		e.State = store.OutboxFailed
 		q.Entries[world.KeyOf(ani, world.QueuedKey)] = e
 	})
-	if s := w.Get(world.AniID, "/api/v1/checkins/"+world.QueuedKey); s.At("status") != "queued" || s.At("reason") != "set_aside" {
+	if s := w.Get(world.AniID, "/api/v1/checkins/"+world.QueuedKey); s.At("status") != "queued" ||
+		s.At("reason") != "set_aside" {
 		t.Errorf("set aside: %s", s.Bytes)
 	}
 	q.Set(func(q *world.FakeQueue) {
@@ -134,14 +135,17 @@ func TestReadyWhileCheckInsCanBeQueued(t *testing.T) {
 		}
 	})
 	r := w.Get(0, "/readyz")
-	if r.StatusCode != http.StatusOK || !strings.Contains(string(r.Bytes), "[-]raft leader known") || !strings.Contains(string(r.Bytes), "[+]queue accepts check-ins") {
+	if r.StatusCode != http.StatusOK || !strings.Contains(string(r.Bytes), "[-]raft leader known") ||
+		!strings.Contains(string(r.Bytes), "[+]queue accepts check-ins") {
 		t.Errorf("without a leader: %d %s", r.StatusCode, r.Bytes)
 	}
-	if r := w.Get(0, "/readyz?decide"); r.StatusCode != http.StatusServiceUnavailable || !strings.Contains(string(r.Bytes), "[-]state is fresh") {
+	if r := w.Get(0, "/readyz?decide"); r.StatusCode != http.StatusServiceUnavailable ||
+		!strings.Contains(string(r.Bytes), "[-]state is fresh") {
 		t.Errorf("decide without a leader: %d %s", r.StatusCode, r.Bytes)
 	}
 	q.Set(func(q *world.FakeQueue) { q.Unable = store.ErrOutboxFull })
-	if r := w.Get(0, "/readyz"); r.StatusCode != http.StatusServiceUnavailable || !strings.Contains(string(r.Bytes), "[-]queue accepts check-ins") {
+	if r := w.Get(0, "/readyz"); r.StatusCode != http.StatusServiceUnavailable ||
+		!strings.Contains(string(r.Bytes), "[-]queue accepts check-ins") {
 		t.Errorf("neither: %d %s", r.StatusCode, r.Bytes)
 	}
 	w.Node.Set(func(n *world.FakeNode) { n.EditStatus = nil })

@@ -20,7 +20,8 @@ func TestReceiptWithoutJavaScriptNamesTheNodeAndTheLatency(t *testing.T) {
 	world.WantAbsent(t, retried, " ms")
 
 	keepOneServer(s)
-	for _, key := range []string{world.Key1, world.Key2, world.Key3} { // Only key3 is new, and so has a latency to hide.
+	// Only key3 is new, and so has a latency to hide.
+	for _, key := range []string{world.Key1, world.Key2, world.Key3} {
 		world.WantAbsent(t, receipt(key), "n1", " ms")
 	}
 	world.WantParts(t, s.Page(world.AniID, "/check-in"), "data-single-server")

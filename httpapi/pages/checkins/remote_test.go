@@ -13,7 +13,9 @@ import (
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
-var onlyAtSchool = home.Settings{IsOpen: true, Address: world.PublicOrigin, AdmitsMembers: true, CheckIns: home.AtSchool}
+var onlyAtSchool = home.Settings{
+	IsOpen: true, Address: world.PublicOrigin, AdmitsMembers: true, CheckIns: home.AtSchool,
+}
 
 func TestCheckInFromOutsideNeedsProof(t *testing.T) {
 	t.Parallel()
@@ -34,7 +36,8 @@ func TestCheckInFromOutsideNeedsProof(t *testing.T) {
 	for _, body := range []string{world.Arrive, world.Leaves, claim, at("-6.3", 10), at("-6.2", 900)} {
 		s.Want(out.Send(world.AniID, "POST /checkins", body), http.StatusForbidden, "unproven_place")
 	}
-	s.Want(out.Send(world.TeacherID, "POST /checkins", `{"type":"in","user_id":3}`), http.StatusForbidden, "unproven_place")
+	s.Want(out.Send(world.TeacherID, "POST /checkins", `{"type":"in","user_id":3}`), http.StatusForbidden,
+		"unproven_place")
 	refusal := out.Form(world.AniID, "/check-in", "type=in&key="+uuid.NewString(), http.StatusForbidden)
 	world.WantParts(t, string(refusal.Bytes), "Tidak ada yang dicatat")
 	world.WantNone(t, string(s.Must(world.AdminID, "GET /attendances", "").Bytes), `"user_id"`)
@@ -152,7 +155,9 @@ func TestRollCallOfLevel15HasFoundARemotePupil(t *testing.T) {
 	out.Must(world.AniID, "POST /checkins", world.Arrive)
 	out.Must(world.BudiID, "POST /checkins", world.Arrive)
 	s.SetClock(world.Monday, "07:25")
-	call := attendance.RollCall{GroupID: 1, Day: world.MustDay(t, world.Monday), Session: 1, Missing: []uint64{world.BudiID}}
+	call := attendance.RollCall{
+		GroupID: 1, Day: world.MustDay(t, world.Monday), Session: 1, Missing: []uint64{world.BudiID},
+	}
 	s.Node.SetUp(t, attendance.PutFact{Content: call})
 	s.SetClock(world.Monday, "07:30")
 	out.Must(world.CitraID, "POST /checkins", world.Arrive)
@@ -186,13 +191,15 @@ func TestLessonDoesNotMarkARemotePupilPresent(t *testing.T) {
 	s.SetClock(world.Monday, "09:10")
 
 	page := s.Page(world.TeacherID, "/lessons/new?group_id=1")
-	world.WantParts(t, page, `name="pick.4" value="on">`, `name="pick.3" value="on" checked>`, "<mark>over the internet")
+	world.WantParts(t, page, `name="pick.4" value="on">`, `name="pick.3" value="on" checked>`,
+		"<mark>over the internet")
 }
 
 func TestRemoteCheckInMarksNoRowOfAnOpenLessonPresent(t *testing.T) {
 	t.Parallel()
 	s := world.NewLessonSchool(t)
-	form := s.OpenLesson(world.TeacherID, "/lessons/new?group_id=1").With("subject=Matematika&title=Matematika&anyway=on")
+	form := s.OpenLesson(world.TeacherID, "/lessons/new?group_id=1").
+		With("subject=Matematika&title=Matematika&anyway=on")
 	s.SetClock(world.Monday, "09:05")
 	world.School{World: s.Outside(world.ForMembers)}.Must(world.BudiID, "POST /checkins", world.Arrive)
 	s.SetClock(world.Monday, "09:10")
@@ -214,8 +221,10 @@ func TestTimesheetMarksEachRemoteCheckIn(t *testing.T) {
 	out.Must(world.TeacherID, "POST /checkins", world.Leaves)
 	s.WantWords(world.AdminID, "/timesheets?user_id=2", "14:30 over the internet", "1 from outside")
 	s.WantWords(world.AdminID, "/timesheets", "From outside", "over the internet without evidence")
-	world.WantParts(t, string(s.Must(world.AdminID, file, "").Bytes), before+",From outside\r\n", "14:30 over the internet")
-	world.WantParts(t, string(s.Must(world.AdminID, "GET /timesheets?user_id=2", "").Bytes), `"why":"remote"`, `"remote":1`)
+	world.WantParts(t, string(s.Must(world.AdminID, file, "").Bytes), before+",From outside\r\n",
+		"14:30 over the internet")
+	world.WantParts(t, string(s.Must(world.AdminID, "GET /timesheets?user_id=2", "").Bytes), `"why":"remote"`,
+		`"remote":1`)
 	world.WantParts(t, s.Page(world.AdminID, "/doubts"), `id="remote-2"`)
 }
 
@@ -257,7 +266,8 @@ func TestJournalMarksALessonDuringItsTeachersLeave(t *testing.T) {
 	journal := fmt.Sprint("/teaching/journal?teacher_id=", world.SubjectTeacherID)
 	world.WantNone(t, world.WordsOf(s.Page(world.AdminID, journal)), remark)
 
-	note := fmt.Sprintf(`{"user_id":%d,"first":%q,"code":"sick","state":"approved"}`, world.SubjectTeacherID, world.Monday)
+	note := fmt.Sprintf(`{"user_id":%d,"first":%q,"code":"sick","state":"approved"}`, world.SubjectTeacherID,
+		world.Monday)
 	s.Must(world.AdminID, "POST /notes", note)
 	s.WantWords(world.AdminID, journal, remark)
 }

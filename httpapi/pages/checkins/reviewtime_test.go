@@ -50,7 +50,8 @@ func TestLostTimeIsUnknownOnEveryPageAndIsAskedFor(t *testing.T) {
 	page := s.Page(world.AdminID, "/reviews")
 	world.WantParts(t, page, "Time unknown", "When was this check-in?", "Accept all 2")
 	world.WantAbsent(t, page, texttest.Phrase(t, "reviews.counts_at", "it counts at"))
-	world.WantParts(t, string(s.Form(world.AdminID, review, "decision=accept", http.StatusBadRequest).Bytes), `id="wrong-timestamp"`)
+	world.WantParts(t, string(s.Form(world.AdminID, review, "decision=accept", http.StatusBadRequest).Bytes),
+		`id="wrong-timestamp"`)
 	s.Form(world.AdminID, review, "decision=accept&timestamp=2026-11-23T06:55", http.StatusSeeOther)
 	world.WantParts(t, s.DayMarks("user_id=3&date="+world.Monday), "present")
 	wantNoYear()

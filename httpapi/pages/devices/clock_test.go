@@ -68,7 +68,8 @@ func TestRollCallForTodayAsksOnAnotherDayOfThePhone(t *testing.T) {
 	t.Parallel()
 	s := world.NewRollSchool(t)
 	before := s.DayMarks("group_id=1&date=" + world.Monday)
-	form := rollOnPhoneAt(s.OpenRoll(world.TeacherID, world.RollOfClass+"?all=true").Set(world.BudiID, "sick"), world.Tuesday, "07:20")
+	form := rollOnPhoneAt(s.OpenRoll(world.TeacherID, world.RollOfClass+"?all=true").Set(world.BudiID, "sick"),
+		world.Tuesday, "07:20")
 
 	asked := s.Form(world.TeacherID, world.RollOfClass, form.Values.Encode(), http.StatusOK)
 	s.RollIn(world.TeacherID, string(asked.Bytes)).WantAnswers("ticked sick ticked")
@@ -107,7 +108,8 @@ func TestRollCallAsksOnlyIfItsDayIsNotThePhones(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			form := rollOnPhoneAt(c.school(t).OpenRoll(world.TeacherID, world.RollOfClass+"?all=true&date="+c.date), c.day, c.clock)
+			form := rollOnPhoneAt(c.school(t).OpenRoll(world.TeacherID, world.RollOfClass+"?all=true&date="+c.date),
+				c.day, c.clock)
 			if c.asks {
 				form.Confirm("but this device shows")
 			} else {
@@ -136,7 +138,8 @@ func TestLessonForTodayAsksOnAnotherDayOfThePhone(t *testing.T) {
 	t.Parallel()
 	for _, state := range []string{"held", "cancelled"} {
 		s := world.NewLessonSchool(t)
-		form := s.OpenLesson(world.SubjectTeacherID, world.NewMaths).With("topic=Pecahan&state="+state).Answer(world.BudiID, "present")
+		form := s.OpenLesson(world.SubjectTeacherID, world.NewMaths).With("topic=Pecahan&state="+state).
+			Answer(world.BudiID, "present")
 
 		asked := lessonOnPhoneAt(form, world.Tuesday, "09:00").Back(http.StatusOK)
 		world.WantParts(t, asked.Page, mondayOnTuesday)
@@ -152,9 +155,11 @@ func TestLessonForTodayAsksOnAnotherDayOfThePhone(t *testing.T) {
 func TestLessonThatHasWaitedOnThePhoneDoesNotAsk(t *testing.T) {
 	t.Parallel()
 	s := world.NewLessonSchool(t)
-	form := lessonOnPhoneAt(s.OpenLesson(world.SubjectTeacherID, world.NewMaths).Answer(world.BudiID, "present"), world.Monday, "09:00")
+	form := lessonOnPhoneAt(s.OpenLesson(world.SubjectTeacherID, world.NewMaths).Answer(world.BudiID, "present"),
+		world.Monday, "09:00")
 	s.SetClock(world.Tuesday, "07:00")
 	world.WantParts(t, form.Saved(), "is saved")
-	world.WantParts(t, lessonOnPhoneAt(s.OpenLesson(world.SubjectTeacherID, "/lessons/1").With("topic=Pecahan"), world.Tuesday, "07:00").Saved(),
+	world.WantParts(t, lessonOnPhoneAt(s.OpenLesson(world.SubjectTeacherID, "/lessons/1").With("topic=Pecahan"),
+		world.Tuesday, "07:00").Saved(),
 		"is saved")
 }

@@ -28,7 +28,8 @@ func TestUnknownCardAt0655LinkedAt0720IsPresentAt0655(t *testing.T) {
 	s.SetClock(world.Monday, "07:20")
 	desk := s.Page(world.TeacherID, "/desk")
 	world.WantParts(t, world.WordsOf(desk), "1 unknown card or PIN Card …7489 06:55 · Gerbang Link")
-	world.WantAbsent(t, desk+s.Page(world.AdminID, "/reviews")+string(s.Must(world.AdminID, "GET /logs", "").Bytes), world.AniCard)
+	world.WantAbsent(t, desk+s.Page(world.AdminID, "/reviews")+string(s.Must(world.AdminID, "GET /logs", "").Bytes),
+		world.AniCard)
 	link := regexp.MustCompile(`/desk/cards/\d+`).FindString(desk)
 
 	s.Form(world.TeacherID, link, fmt.Sprint("user_id=", world.AdminID), http.StatusForbidden)
@@ -55,7 +56,8 @@ func TestDeskNamesAReplacedCardWhichNeedsATickToWorkAgain(t *testing.T) {
 	desk := s.Page(world.TeacherID, "/desk")
 	world.WantParts(t, world.WordsOf(desk), "Replaced card …7489")
 	link := regexp.MustCompile(`/desk/cards/\d+`).FindString(desk)
-	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, link+"?q=ani")), "It belonged to Ani", "Make this old card work again")
+	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, link+"?q=ani")), "It belonged to Ani",
+		"Make this old card work again")
 	s.Form(world.TeacherID, link, fmt.Sprint("user_id=", world.AniID), http.StatusBadRequest)
 	world.WantParts(t, string(s.Must(world.AdminID, "GET /users/3", "").Bytes), "0563537555")
 
@@ -104,7 +106,9 @@ func TestKioskShowsTheAttendanceCodeOfEachCard(t *testing.T) {
 	s := world.NewSchool(t)
 	s.PairKiosk()
 	s.Must(world.AdminID, "PATCH /users/3", `{"name":"Ani Dewi Śari"}`)
-	for user, card := range map[int]string{world.AniID: world.AniCard, world.BudiID: "4", world.CitraID: "5", world.TeacherID: "2"} {
+	for user, card := range map[int]string{
+		world.AniID: world.AniCard, world.BudiID: "4", world.CitraID: "5", world.TeacherID: "2",
+	} {
 		s.GiveCard(user, card)
 	}
 	s.Must(world.AdminID, "DELETE /users/5", "")
@@ -184,7 +188,8 @@ func TestKioskOfAGroupFollowsItsScheduleAndKnowsItsCards(t *testing.T) {
 		t.Errorf("card of another group: %s", got)
 	}
 	s.Form(world.KioskID, "/kiosk/reader", "card="+world.AniCard, http.StatusBadRequest)
-	world.WantParts(t, string(s.Get(world.KioskID, "/kiosk/state").Bytes), fmt.Sprintf(`[%d,`, s.Clock.Now().UnixMilli()))
+	world.WantParts(t, string(s.Get(world.KioskID, "/kiosk/state").Bytes),
+		fmt.Sprintf(`[%d,`, s.Clock.Now().UnixMilli()))
 }
 
 func TestReaderLearnsItsFormatFromOneCard(t *testing.T) {
@@ -228,7 +233,8 @@ func TestEnrolmentTakesTheCardsOfAClassInOrder(t *testing.T) {
 	world.WantParts(t, page, "Card saved for Ani.", ">Budi</h2>", "Card …7489")
 	page = lay(lay(page, "51e69621", http.StatusConflict), "no-card", http.StatusBadRequest)
 	world.WantParts(t, page, ">Budi</h2>")
-	world.WantParts(t, lay(page, "07000000", http.StatusSeeOther), "2 of 2 have a card", "end of the list", "Card …0007")
+	world.WantParts(t, lay(page, "07000000", http.StatusSeeOther), "2 of 2 have a card", "end of the list",
+		"Card …0007")
 	world.WantParts(t, s.Page(world.AdminID, "/admin/cards/1?user_id=3"), ">Ani</h2>", "The old card …7489")
 	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/admin/cards")), "X-1 2 of 2 have a card X-2 No cards yet")
 }

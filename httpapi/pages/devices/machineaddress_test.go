@@ -31,9 +31,11 @@ func TestLinesFromANewAddressWaitUntilOnePressConfirmsIt(t *testing.T) {
 	home := w.Page(world.AdminID, "/admin")
 	world.WantParts(t, home, warning, `href="/admin/tokens#machines"`)
 	world.WantNone(t, home, `data-warning="gate_silent"`)
-	world.WantParts(t, string(w.Must(world.AdminID, "GET /machines", "").Bytes), `"address":"`+old, `"new_address":"`+moved)
+	world.WantParts(t, string(w.Must(world.AdminID, "GET /machines", "").Bytes), `"address":"`+old,
+		`"new_address":"`+moved)
 	for _, path := range []string{"/admin/tokens", world.BundlePath} {
-		world.WantParts(t, w.Page(world.AdminID, path), `name="address" value="`+moved+`"`, `name="address" value="203.0.0.0/16"`)
+		world.WantParts(t, w.Page(world.AdminID, path), `name="address" value="`+moved+`"`,
+			`name="address" value="203.0.0.0/16"`)
 	}
 
 	w.SetClock(world.Tuesday, "09:00")

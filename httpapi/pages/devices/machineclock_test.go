@@ -49,7 +49,8 @@ func TestLinesOfASlowClockWaitForATimeCorrection(t *testing.T) {
 			w.WantChange(w.UploadLines, world.Counts{Waiting: 2})
 
 			w.WantWords("Unusable time 2")
-			world.WantParts(t, w.Page(world.AdminID, world.BundlePath), `name="shift_minutes" type="number" value="1440"`)
+			world.WantParts(t, w.Page(world.AdminID, world.BundlePath),
+				`name="shift_minutes" type="number" value="1440"`)
 			w.Must(world.AdminID, "POST /machines/2/bundle", `{"decision":"accept"}`)
 			w.WantChange(w.Work, world.Counts{Waiting: 2})
 

@@ -10,7 +10,8 @@ import (
 // storeFile previews a file with the choices of a form, stores it, and returns the words of the report.
 func storeFile(w world.Wall, file, choices string) string {
 	w.T.Helper()
-	page := w.Do(world.AdminID, "POST", world.BundlePath+"/files", world.OnlyFile(file), "Content-Type", world.UploadMedia)
+	page := w.Do(world.AdminID, "POST", world.BundlePath+"/files", world.OnlyFile(file), "Content-Type",
+		world.UploadMedia)
 	return storeFrom(w, page.Header.Get("Location"), choices)
 }
 
@@ -33,7 +34,8 @@ func TestLineOfAFileNeverWaitsWithoutItsTimeCorrection(t *testing.T) {
 	w.TouchAt(world.Tuesday, "07:55", "99")
 	w.TouchAt(world.Tuesday, "07:55", "11") // the administrator's own
 	w.WantChange(func() {
-		world.WantParts(t, storeFile(w, w.Attlog(), "shift_minutes=-60"), "Waiting 0", "Not stored: 3", "the same shift")
+		world.WantParts(t, storeFile(w, w.Attlog(), "shift_minutes=-60"), "Waiting 0", "Not stored: 3",
+			"the same shift")
 	}, world.Counts{Events: 1})
 
 	w.SetPIN(world.AniID, "99")
@@ -64,7 +66,8 @@ func TestOrderOfDayAndMonthOfAFileCanBeStated(t *testing.T) {
 	w.Want(send("&order=year"), http.StatusBadRequest, "invalid_query")
 	job := send("&order=day")
 	w.Work()
-	w.WantPage(w.Get(world.AdminID, job.Header.Get("Location")+"/result"), http.StatusOK, `"first":"2026-11-03 06:55:00"`)
+	w.WantPage(w.Get(world.AdminID, job.Header.Get("Location")+"/result"), http.StatusOK,
+		`"first":"2026-11-03 06:55:00"`)
 
 	post := func(order string) world.Reply {
 		form := "--grenze\r\nContent-Disposition: form-data; name=order\r\n\r\n" + order + "\r\n" + world.OnlyFile(file)

@@ -100,13 +100,15 @@ func TestTerminalForAccessControlChecksInWhomItAdmits(t *testing.T) {
 	world.WantParts(t, string(w.Must(world.AdminID, "GET /machines", "").Bytes), `"access_control":true`)
 
 	w.SetPIN(world.CitraID, "013")
-	world.WantParts(t, world.WordsOf(w.Page(world.AdminID, "/admin/tokens")), "PINs that differ only by zeros", "PIN 013", "PIN 00013")
+	world.WantParts(t, world.WordsOf(w.Page(world.AdminID, "/admin/tokens")), "PINs that differ only by zeros",
+		"PIN 013", "PIN 00013")
 	w.TouchAt(world.Tuesday, "06:56", "13")
 	w.WantChange(w.UploadLines, world.Counts{Events: 1, Reviews: 1})
 
 	world.WantAbsent(t, w.Page(world.AdminID, "/admin/tokens"), texttest.English(t, "machine.silent"))
 	w.SetClock(world.Tuesday, "07:02")
-	world.WantParts(t, world.WordsOf(w.Page(world.AdminID, "/admin/tokens")), "Lobi Offline", "Check its power and its network")
+	world.WantParts(t, world.WordsOf(w.Page(world.AdminID, "/admin/tokens")), "Lobi Offline",
+		"Check its power and its network")
 }
 
 func TestLineSentAheadDoesNotSwallowTheRealOne(t *testing.T) {

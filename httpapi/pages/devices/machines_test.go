@@ -107,21 +107,25 @@ func TestUnknownMachineIsListedAndGetsNoOK(t *testing.T) {
 				t.Errorf("%s: %q, %v", target, text, err)
 			}
 		}
-		world.WantParts(t, world.WordsOf(w.Page(world.AdminID, "/admin/tokens")), "New machines", world.Serial, "from 127.0.0.1")
-		world.WantParts(t, string(w.Must(world.AdminID, "GET /machines", "").Bytes), `"items":[],"unknown":[{"serial":"`+world.Serial)
+		world.WantParts(t, world.WordsOf(w.Page(world.AdminID, "/admin/tokens")), "New machines", world.Serial,
+			"from 127.0.0.1")
+		world.WantParts(t, string(w.Must(world.AdminID, "GET /machines", "").Bytes),
+			`"items":[],"unknown":[{"serial":"`+world.Serial)
 	}
 	w.WantChange(wantRefused, world.Counts{})
 
 	w.Add().UploadLines()
 	w.WantAni(world.Monday, "present")
 	world.WantAbsent(t, w.Page(world.AdminID, "/admin/tokens"), texttest.English(t, "machine.unknown"))
-	world.WantParts(t, string(w.Form(world.AdminID, "/admin/machines", "name=Lagi&serial="+world.Serial, http.StatusBadRequest).Bytes), `id="wrong-serial"`)
+	world.WantParts(t, string(w.Form(world.AdminID, "/admin/machines", "name=Lagi&serial="+world.Serial,
+		http.StatusBadRequest).Bytes), `id="wrong-serial"`)
 	world.WantAbsent(t, string(w.Must(world.AdminID, "GET /logs", "").Bytes), world.Serial)
 
 	w.Must(world.AdminID, "DELETE /tokens/2", "")
 	wantRefused()
 	w.Add()
-	world.WantParts(t, string(w.Must(world.AdminID, "GET /machines", "").Bytes), `"id":2`, `"stamp":"0000000001"`, `"contact":{`)
+	world.WantParts(t, string(w.Must(world.AdminID, "GET /machines", "").Bytes), `"id":2`, `"stamp":"0000000001"`,
+		`"contact":{`)
 }
 
 func TestSerialNumberOpensOnlyTheListenerForMachines(t *testing.T) {
@@ -177,7 +181,8 @@ func TestHandshakeSetsTheClockAndOtherTablesAreDiscarded(t *testing.T) {
 	if text, _, err := w.Request(t.Context(), "POST", "cdata?table=novel", line); err == nil {
 		t.Errorf("an unknown table with a time got %q", text)
 	}
-	world.WantParts(t, world.WordsOf(w.Page(world.AdminID, world.BundlePath)), "It sends the table “novel”", "Unreadable lines 1", "garbage…")
+	world.WantParts(t, world.WordsOf(w.Page(world.AdminID, world.BundlePath)), "It sends the table “novel”",
+		"Unreadable lines 1", "garbage…")
 	world.WantAbsent(t, w.Page(world.AdminID, world.BundlePath), "1970")
 
 	w.Clock.Advance(-time.Hour)

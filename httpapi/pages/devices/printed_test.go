@@ -25,7 +25,8 @@ func TestPrintedCardChecksInUntilItIsReplaced(t *testing.T) {
 	s.Must(world.AdminID, "PUT /users/3/identifiers/nis", `{"value":"21045"}`)
 	world.WantParts(t, s.Page(world.AdminID, world.PrintPage), "2 people have no printed card yet.")
 	s.Form(world.AdminID, world.PrintPage, "", http.StatusSeeOther)
-	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, world.PrintPage)), "Pupil card Ani NIS 21045", "Pupil card Budi")
+	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, world.PrintPage)), "Pupil card Ani NIS 21045",
+		"Pupil card Budi")
 	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/admin/checklist")), "2 of 3 pupils have a card")
 	ani, lost := s.PrintedCode(world.AniID), s.PrintedCode(world.BudiID)
 	s.Form(world.AdminID, world.PrintPage, "", http.StatusSeeOther)
@@ -40,7 +41,8 @@ func TestPrintedCardChecksInUntilItIsReplaced(t *testing.T) {
 	s.WantCard("07:03", replacement, "in 07:03 Budi · X-1")
 
 	desk := unknownCardPage(s)
-	world.WantParts(t, s.Page(world.AdminID, desk+"?q=budi"), "This card was replaced", `href="/people/4/days/`+world.Monday)
+	world.WantParts(t, s.Page(world.AdminID, desk+"?q=budi"), "This card was replaced",
+		`href="/people/4/days/`+world.Monday)
 	s.Form(world.AdminID, desk, "user_id=5", http.StatusForbidden)
 
 	for card, want := range map[string]any{lost: true, replacement: nil, "0071234567": nil} {
@@ -102,7 +104,8 @@ func TestBarcodeCountsOnlyWithTheSettingAndNeverForTheWrongPerson(t *testing.T) 
 	s.Form(world.AdminID, "/admin/barcodes", "admit=true", http.StatusSeeOther)
 	world.WantParts(t, string(s.Get(world.KioskID, "/kiosk/state").Bytes), `"barcodes":true`)
 	s.WantCard("07:01", world.AniCard, "unknown 07:01")
-	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, unknownCardPage(s))), "…7489 matches two people 07:01", "Ani X-1",
+	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, unknownCardPage(s))), "…7489 matches two people 07:01",
+		"Ani X-1",
 		"Citra X-2")
 	s.Form(world.AdminID, unknownCardPage(s), "user_id=5", http.StatusForbidden)
 	s.WantCard("07:02", "0071234567", "in 07:02 Ani · X-1")

@@ -81,8 +81,10 @@ func TestClassPageExplainsTheUnknownAbsencesOfALostInterval(t *testing.T) {
 	s.MarkRestored()
 	for _, day := range []string{world.Monday, world.Tuesday} {
 		s.SetClock(day, "09:05")
-		world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/groups/1")), "was restored", "06:59 to", "09:00 may be missing")
-		world.WantParts(t, string(s.Must(world.AdminID, "GET /days?group_id=1&date="+world.Monday, "").Bytes), `"code":"unknown"`)
+		world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/groups/1")), "was restored", "06:59 to",
+			"09:00 may be missing")
+		world.WantParts(t, string(s.Must(world.AdminID, "GET /days?group_id=1&date="+world.Monday, "").Bytes),
+			`"code":"unknown"`)
 	}
 }
 
@@ -107,6 +109,7 @@ func TestPageAfterARestoreShowsTheProgressOfEachKiosk(t *testing.T) {
 	} {
 		state := s.Get(world.KioskID, "/kiosk/state?"+step[0])
 		world.WantParts(t, string(state.Bytes), fmt.Sprint(`"restored_at":`, s.Clock.Now().UnixMilli()))
-		world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/admin/restored")), step[1], "old address", "does not undo")
+		world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/admin/restored")), step[1], "old address",
+			"does not undo")
 	}
 }

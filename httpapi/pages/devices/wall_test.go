@@ -20,7 +20,9 @@ func TestWallShowsCountsWithoutPeople(t *testing.T) {
 	t.Parallel()
 	w := world.New(t)
 	w.Want(w.CheckIn(world.BudiID, world.Key1, world.CheckInBody), http.StatusCreated, "")
-	w.Node.SetUp(t, attendance.PutGroup{Name: "Staf", Kind: attendance.Department, AddMembers: []uint64{world.TeacherID}})
+	w.Node.SetUp(t, attendance.PutGroup{
+		Name: "Staf", Kind: attendance.Department, AddMembers: []uint64{world.TeacherID},
+	})
 	b, code := w.SignedIn(world.AniID), w.NewDisplay("[1,2,3]")
 	w.Node.SetUp(t, attendance.DeleteGroup{GroupID: 2})
 	_, page := world.PostPage(w, b, "/wall", url.Values{"code": {code[:3] + " " + code[3:]}})

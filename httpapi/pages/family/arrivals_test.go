@@ -33,9 +33,11 @@ func TestGuardianChoosesArrivalsOnThePage(t *testing.T) {
 	if s.Node.Proposals() != before {
 		t.Error("a repetition was proposed")
 	}
-	world.WantParts(t, s.Page(world.AdminID, "/admin/gateway"), "If all numbers choose it (2)", "Chosen so far: 1, about 1 min")
+	world.WantParts(t, s.Page(world.AdminID, "/admin/gateway"), "If all numbers choose it (2)",
+		"Chosen so far: 1, about 1 min")
 	world.WantParts(t, string(s.Must(world.AdminID, "GET /gateway", "").Bytes), `"arrivals":true`)
-	world.WantParts(t, string(s.Must(world.AdminID, fmt.Sprint("GET /guardians?user_id=", world.AniID), "").Bytes), `"arrivals":true`)
+	world.WantParts(t, string(s.Must(world.AdminID, fmt.Sprint("GET /guardians?user_id=", world.AniID), "").Bytes),
+		`"arrivals":true`)
 
 	for range attendance.MaxDailyStarts - 1 {
 		mother.Post(path, "arrivals=stop", http.StatusOK, start)
@@ -52,7 +54,9 @@ func TestTeacherSeesThatAConfirmationHasFailed(t *testing.T) {
 	page := fmt.Sprintf("/people/%d/days/%s", world.AniID, world.Monday)
 	world.WantNone(t, s.Page(world.AdminID, page), texttest.Phrase(t, "family.unconfirmed", "call the parents"))
 
-	key := attendance.NoticeKey{UserID: world.AniID, Day: 20_000, Phone: world.AnisPhone, Topic: attendance.RequestTopic, Number: 1}
+	key := attendance.NoticeKey{
+		UserID: world.AniID, Day: 20_000, Phone: world.AnisPhone, Topic: attendance.RequestTopic, Number: 1,
+	}
 	failed := attendance.Notice{NoticeKey: key, State: attendance.NoticeFailed, Fault: "number"}
 	s.Node.SetUp(t, attendance.PutFact{Content: failed})
 	world.WantParts(t, s.Page(world.AdminID, page), "confirmation failed")

@@ -98,7 +98,8 @@ func TestExpiredSlipKeepsItsLockUntilItsOwnButtonIsPressed(t *testing.T) {
 	page := s.Page(world.TeacherID, links)
 	world.WantParts(t, page, `id="locked"`, links+"/unlock", links+"?user_id=3")
 	world.WantNone(t, page, `id="expired"`, world.AnisLink.Code())
-	world.WantParts(t, s.Page(world.TeacherID, links+"?user_id=3"), `id="locked"`, "<h2>Ani</h2>", links+"/replace?user_id=3")
+	world.WantParts(t, s.Page(world.TeacherID, links+"?user_id=3"), `id="locked"`, "<h2>Ani</h2>",
+		links+"/replace?user_id=3")
 
 	s.Form(world.TeacherID, links+"/unlock", "user_id=3", http.StatusSeeOther)
 	s.NewParent().Try(world.AnisLink.Code(), "7890", http.StatusOK, "Ani X-1")

@@ -53,9 +53,11 @@ func TestGatewayIsSetAndTriedOnItsPage(t *testing.T) {
 		{"url", "http://127.0.0.1:1/"}, {"url", server.Endpoint.URL + "/echo"}, {"headers", "Echo: {token}"},
 		{"body", server.Endpoint.Body + "{token}"},
 	} {
-		world.WantParts(t, string(s.Form(world.AdminID, path, settings(change...), http.StatusBadRequest).Bytes), `id="wrong-token"`)
+		world.WantParts(t, string(s.Form(world.AdminID, path, settings(change...), http.StatusBadRequest).Bytes),
+			`id="wrong-token"`)
 	}
-	world.WantParts(t, string(s.Form(world.AdminID, path+"/trial", "phone=0", http.StatusBadRequest).Bytes), `id="wrong-trial"`)
+	world.WantParts(t, string(s.Form(world.AdminID, path+"/trial", "phone=0", http.StatusBadRequest).Bytes),
+		`id="wrong-trial"`)
 	world.WantParts(t, try(http.StatusOK), "address is not public")
 
 	s.Form(world.AdminID, path, settings("private", "true"), http.StatusSeeOther) // keeps the token
@@ -66,7 +68,8 @@ func TestGatewayIsSetAndTriedOnItsPage(t *testing.T) {
 	if got := server.Taken(); len(got) != 1 || got[0].Phone != "6281234567890" || server.Attempts() != 2 {
 		t.Errorf("%d attempts, taken: %q", server.Attempts(), got)
 	}
-	pages := s.Page(world.AdminID, path) + s.Page(world.AdminID, "/admin/audit") + string(s.Must(world.AdminID, "GET /logs", "").Bytes)
+	pages := s.Page(world.AdminID, path) + s.Page(world.AdminID,
+		"/admin/audit") + string(s.Must(world.AdminID, "GET /logs", "").Bytes)
 	world.WantParts(t, pages, "Messages are off", "Dear parent", "gateway.trial")
 	world.WantAbsent(t, pages, token, "81234567890")
 
@@ -81,11 +84,13 @@ func TestGatewayLearnsItsSuccessFromAConfirmedTrial(t *testing.T) {
 	const path, request = "/admin/gateway", "Confirm a test message"
 	set := func(address string) {
 		request := url.Values{"url": {address}, "body": {server.Endpoint.Body}}.Encode()
-		s.Form(world.AdminID, path, request+"&private=true&enabled=true&pause_seconds=5&language=id", http.StatusSeeOther)
+		s.Form(world.AdminID, path, request+"&private=true&enabled=true&pause_seconds=5&language=id",
+			http.StatusSeeOther)
 	}
 	wantTrial := func(want string) {
 		t.Helper()
-		world.WantParts(t, string(s.Must(world.AdminID, "POST /gateway/trial", `{"phone":"0812 3456 7890"}`).Bytes), want)
+		world.WantParts(t, string(s.Must(world.AdminID, "POST /gateway/trial", `{"phone":"0812 3456 7890"}`).Bytes),
+			want)
 	}
 
 	set(server.Endpoint.URL)
@@ -141,7 +146,8 @@ func TestLinkToTheDemosGatewayStaysAtTheLoadBalancer(t *testing.T) {
 		c.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 	})
 	const address = "http://127.0.0.1:1/demo/gateway"
-	s.Must(world.AdminID, "PUT /gateway", fmt.Sprintf(`{"url":%q,"body":"to={phone}&text={text}","private":true}`, address))
+	s.Must(world.AdminID, "PUT /gateway",
+		fmt.Sprintf(`{"url":%q,"body":"to={phone}&text={text}","private":true}`, address))
 
 	world.WantParts(t, s.Page(world.AdminID, "/admin/gateway"), `href="`+address+`"`)
 	proxied := s.Do(world.AdminID, "GET", "/admin/gateway", "", "X-Forwarded-For", "192.0.2.7")
@@ -162,7 +168,8 @@ func TestMessageToTheCloudAPIIsShownAsAccepted(t *testing.T) {
 	s.WantWords(world.TeacherID, "/groups/1", "Accepted by WhatsApp at", "!"+texttest.Phrase(t, "untold.at", "Told at"))
 	s.WantWords(world.TeacherID, "/desk/messages", "Accepted by WhatsApp at", "1 accepted by WhatsApp",
 		"!"+texttest.English(t, "notices.sent", 1))
-	s.WantWords(world.AdminID, "/desk", "1 accepted by WhatsApp", "!"+texttest.Phrase(t, "desk.told.one", "has been told"),
+	s.WantWords(world.AdminID, "/desk", "1 accepted by WhatsApp",
+		"!"+texttest.Phrase(t, "desk.told.one", "has been told"),
 		"!"+texttest.English(t, "notices.sent", 1))
 	s.WantWords(world.AdminID, "/admin/gateway", "The Cloud API is experimental")
 }

@@ -37,10 +37,12 @@ func TestOnlyTeachersInChargeSeeGuardians(t *testing.T) {
 
 	club := s.Must(world.AdminID, "POST /groups", `{"name":"Pramuka","kind":"department","members":[3],"teachers":[7]}`)
 	want(world.NewTeacherID, "department", false, false)
-	s.Want(s.Do(world.NewTeacherID, "GET", fmt.Sprintf("/groups/%v/guardians", club.At("id")), ""), http.StatusForbidden, "")
+	s.Want(s.Do(world.NewTeacherID, "GET", fmt.Sprintf("/groups/%v/guardians", club.At("id")), ""),
+		http.StatusForbidden, "")
 
 	for _, duty := range []string{"front_desk", "counsellor", "principal"} {
-		created := s.Must(world.AdminID, "POST /duties", fmt.Sprintf(`{"user_id":7,"kind":%q,"first":%q}`, duty, world.Monday))
+		created := s.Must(world.AdminID, "POST /duties",
+			fmt.Sprintf(`{"user_id":7,"kind":%q,"first":%q}`, duty, world.Monday))
 		path := fmt.Sprint("/duties/", created.At("id"))
 		want(world.NewTeacherID, duty, true, false)
 		s.Must(world.AdminID, "PATCH "+path, `{"first":"2026-11-20","last":"2026-11-20"}`)
@@ -57,7 +59,8 @@ func TestOnlyTeachersInChargeSeeGuardians(t *testing.T) {
 func TestEventsLackTheNameAndTheNumberOfAGuardian(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
-	admin, teacher := s.Subscribe(world.AdminID, "topics=attendance"), s.Subscribe(world.TeacherID, "topics=attendance,facts")
+	admin := s.Subscribe(world.AdminID, "topics=attendance")
+	teacher := s.Subscribe(world.TeacherID, "topics=attendance,facts")
 	admin.Next("hello")
 	teacher.Next("hello")
 	before := float64(s.Node.Applied())
@@ -112,7 +115,8 @@ func TestTeacherEntersGuardiansOnTheirPage(t *testing.T) {
 	s.Form(world.TeacherID, "/people/4/guardians", "id=1&relation=mother&name=Wagiyem", http.StatusBadRequest)
 	s.Form(world.TeacherID, page, "id=1&relation=guardian&name=Wagiyem&phone=", http.StatusSeeOther)
 	s.Form(world.TeacherID, page+"/delete", "delete=2", http.StatusSeeOther)
-	s.WantWords(world.AdminID, "/admin/people/3", "Wagiyem Guardian · no number", "!"+texttest.English(t, "person.contact"))
+	s.WantWords(world.AdminID, "/admin/people/3", "Wagiyem Guardian · no number",
+		"!"+texttest.English(t, "person.contact"))
 	s.Want(s.Do(world.AdminID, "GET", "/people/2/guardians", ""), http.StatusNotFound, "")
 }
 

@@ -38,7 +38,8 @@ func sendKey(s world.School, number uint64) (code string) {
 	s.T.Helper()
 	now := attendance.MillisOf(s.Clock.Now())
 	key := attendance.NoticeKey{
-		UserID: world.AniID, Day: world.MustDay(s.T, world.Monday), Phone: fathersPhone, Topic: attendance.KeyTopic, Number: number,
+		UserID: world.AniID, Day: world.MustDay(s.T, world.Monday), Phone: fathersPhone, Topic: attendance.KeyTopic,
+		Number: number,
 	}
 	s.Node.SetUp(s.T, attendance.PutFact{Content: attendance.Notice{
 		NoticeKey: key, State: attendance.NoticeSent, Due: now, Expires: now + attendance.HourMillis/2,
@@ -125,7 +126,8 @@ func TestPhoneFromAKeyEndsWithItsNumberAndIgnoresALock(t *testing.T) {
 		father.Try(world.AnisLink.Code(), "0000", http.StatusForbidden)
 	}
 	father.Open("/family?k="+world.AnisLink.Code(), http.StatusOK, "is locked", "Send the link to my WhatsApp")
-	world.WantNone(t, father.Post("/family/key", "k="+sendKey(s, 1), http.StatusOK, "Ani", "Citra"), world.AnisLink.Code())
+	world.WantNone(t, father.Post("/family/key", "k="+sendKey(s, 1), http.StatusOK, "Ani", "Citra"),
+		world.AnisLink.Code())
 
 	s.Must(world.AdminID, "PATCH /guardians/2", `{"phone":"0857 0000 2222"}`)
 	world.WantNone(t, father.Open("/family", http.StatusOK, "Citra"), "Ani")
@@ -220,12 +222,16 @@ func TestGuardianReportsFromTheListOfChildren(t *testing.T) {
 
 	father.Post(world.AnisReport, world.Tiles("sick")+"&first="+world.Monday, http.StatusBadRequest, "Ani is sick")
 	father.Post(world.AnisReport, world.Tiles("sick", "2026-01-05"), http.StatusBadRequest, "Ani is sick")
-	father.Post(world.AnisReport, world.Tiles("sick", world.Monday)+"&first="+world.Monday+"&last=2026-11-26", http.StatusOK,
+	father.Post(world.AnisReport, world.Tiles("sick", world.Monday)+"&first="+world.Monday+"&last=2026-11-26",
+		http.StatusOK,
 		"Ani X-1 Reported sick", "Sent at 09:00. Waiting for the homeroom teacher.", "Still sick tomorrow")
-	father.Post("/family/5/report", world.Tiles("excused")+"&when=span&first="+world.Monday+"&last=2026-11-26&text=Nikah",
+	father.Post("/family/5/report",
+		world.Tiles("excused")+"&when=span&first="+world.Monday+"&last=2026-11-26&text=Nikah",
 		http.StatusOK, "Citra X-2 Leave requested")
-	world.WantParts(t, string(s.Must(world.AdminID, "GET /notes?user_id=3", "").Bytes), `"first":"2026-11-23","last":"2026-11-23"`)
-	world.WantParts(t, string(s.Must(world.AdminID, "GET /notes?user_id=5", "").Bytes), `"first":"2026-11-23","last":"2026-11-26"`)
+	world.WantParts(t, string(s.Must(world.AdminID, "GET /notes?user_id=3", "").Bytes),
+		`"first":"2026-11-23","last":"2026-11-23"`)
+	world.WantParts(t, string(s.Must(world.AdminID, "GET /notes?user_id=5", "").Bytes),
+		`"first":"2026-11-23","last":"2026-11-26"`)
 
 	s.Must(world.AdminID, "PATCH /notes/2", `{"state":"refused"}`)
 	page := father.Post(world.AnisPage+"/withdraw", "delete=1&return=/family", http.StatusOK, "Refused. Please contact")
@@ -240,10 +246,12 @@ func TestCardClaimsNoMoreThanIsKnown(t *testing.T) {
 	s.LetGateWork()
 	mother.Post(world.AnisReport, world.Tiles("excused", world.Monday)+"&from=11:00&until=12:00", http.StatusOK)
 	mother.Open(world.AnisPage, http.StatusOK, "No arrival is recorded.")
-	world.WantNone(t, mother.Open("/family", http.StatusOK, "Ani X-1 Absent"), texttest.English(t, "family.reported.leave"))
+	world.WantNone(t, mother.Open("/family", http.StatusOK, "Ani X-1 Absent"),
+		texttest.English(t, "family.reported.leave"))
 
 	world.School{World: s.Outside(world.ForMembers)}.Must(world.AniID, "POST /checkins", world.Arrive)
-	page := mother.Open(world.AnisPage+"/report", http.StatusOK, "Ani X-1 Not known yet", "Not seen at school yet", "Mon ?")
+	page := mother.Open(world.AnisPage+"/report", http.StatusOK, "Ani X-1 Not known yet", "Not seen at school yet",
+		"Mon ?")
 	if got := chosenDay.FindStringSubmatch(page); got == nil || got[1] != world.Monday {
 		t.Errorf("for a child in bed, the chosen day is %q", got)
 	}

@@ -91,7 +91,8 @@ func TestParallelTriesShareTheLimit(t *testing.T) {
 	var all sync.WaitGroup
 	for i := range 40 {
 		all.Go(func() {
-			s.Do(0, "POST", "/family", fmt.Sprintf("digits=%04d&k=%s", i, world.AnisLink.Code()), "Content-Type", world.FormMedia)
+			s.Do(0, "POST", "/family", fmt.Sprintf("digits=%04d&k=%s", i, world.AnisLink.Code()), "Content-Type",
+				world.FormMedia)
 		})
 	}
 	all.Wait()
@@ -107,7 +108,8 @@ func TestWithoutAQuorumOnlyKnownDevicesSeeTheChild(t *testing.T) {
 	s, mother := world.NewFamily(t)
 	s.Node.Set(func(n *world.FakeNode) { n.ProposeErr = cluster.ErrNoLeader })
 	mother.Open("/family?k="+world.AnisLink.Code(), http.StatusOK, "Ani X-1")
-	mother.Post(world.AnisReport, world.Tiles("sick", world.Monday)+"&text=Demam", http.StatusServiceUnavailable, "may not have arrived")
+	mother.Post(world.AnisReport, world.Tiles("sick", world.Monday)+"&text=Demam", http.StatusServiceUnavailable,
+		"may not have arrived")
 
 	father := s.NewParent()
 	right := father.Try(world.AnisLink.Code(), "7890", http.StatusServiceUnavailable, "cannot be checked now")
@@ -206,7 +208,8 @@ func TestGuardianSeesOneChildAndNoInternalText(t *testing.T) {
 	s.Form(world.AdminID, "/admin/letterhead", "school_phone=call+us", http.StatusBadRequest)
 	s.Form(world.AdminID, "/admin/letterhead", "school_phone=(0266)+531-001", http.StatusSeeOther)
 	s.Must(world.TeacherID, "POST /notes", `{"user_id":3,"first":"2026-11-20","code":"sick","text":"internal"}`)
-	s.Must(world.TeacherID, "POST /corrections", `{"user_id":3,"date":"2026-11-19","code":"present","reason":"internal"}`)
+	s.Must(world.TeacherID, "POST /corrections",
+		`{"user_id":3,"date":"2026-11-19","code":"present","reason":"internal"}`)
 	mother.Open(world.AnisPage, http.StatusOK, "Monday, 23 November 2026 A Absent No arrival is recorded.")
 
 	s.CheckInAt("09:30", world.AniID, "in")
@@ -264,7 +267,8 @@ func TestGuardianSeesWhatTheGateAndTheTeacherSay(t *testing.T) {
 	t.Parallel()
 	s, mother := newFamilyOfAnAbsentee(t)
 	s.Must(world.AdminID, "POST /checkins", `{"user_id":3,"type":"out"}`)
-	mother.Open(world.AnisPage, http.StatusOK, "? Roll not taken yet Left at 09:00", "This does not count as an absence.")
+	mother.Open(world.AnisPage, http.StatusOK, "? Roll not taken yet Left at 09:00",
+		"This does not count as an absence.")
 
 	s.SetClock(world.Monday, "09:10")
 	s.Must(world.AdminID, "POST /checkins", `{"user_id":3,"type":"in"}`)
@@ -319,7 +323,8 @@ func TestLinkHasTheDomainOfTheSchool(t *testing.T) {
 		t.Errorf("the link is %s, want %s", got, want)
 	}
 	page := s.Page(world.TeacherID, "/groups/1/links")
-	world.WantParts(t, world.WordsOf(page), want, "These links open only on the school's Wi-Fi", "Opens only on the school's Wi-Fi")
+	world.WantParts(t, world.WordsOf(page), want, "These links open only on the school's Wi-Fi",
+		"Opens only on the school's Wi-Fi")
 }
 
 func TestLinkHasThePublicAddress(t *testing.T) {
@@ -347,7 +352,8 @@ func TestGuardianRequestsLeave(t *testing.T) {
 	}
 	mother.Open(world.AnisPage, http.StatusOK, "is waiting for a teacher's decision",
 		"Sick · awaiting a decision 23 Nov 2026 · Demam")
-	mother.Post(world.AnisReport, world.Tiles("excused", world.Monday)+"&key="+world.Key1, http.StatusUnprocessableEntity, "sent before")
+	mother.Post(world.AnisReport, world.Tiles("excused", world.Monday)+"&key="+world.Key1,
+		http.StatusUnprocessableEntity, "sent before")
 	notes := string(s.Must(world.TeacherID, "GET /notes?user_id=3", "").Bytes)
 	if strings.Count(notes, `"by_guardian":true`) != 1 {
 		t.Errorf("the notes are %s", notes)
@@ -356,7 +362,8 @@ func TestGuardianRequestsLeave(t *testing.T) {
 	s.Want(s.Send(world.AniID, "PATCH /notes/1", `{"state":"withdrawn"}`), http.StatusForbidden, "forbidden")
 
 	for range 2 {
-		mother.Post(world.AnisPage+"/withdraw", "delete=1", http.StatusOK, "The request is withdrawn.", "Sick · withdrawn")
+		mother.Post(world.AnisPage+"/withdraw", "delete=1", http.StatusOK, "The request is withdrawn.",
+			"Sick · withdrawn")
 	}
 	mother.Post(world.AnisReport, request, http.StatusOK)
 	s.Must(world.TeacherID, "PATCH /notes/2", `{"text":"internal"}`)
@@ -432,7 +439,8 @@ func TestSlipsAreMadeOnceAndHaveNoNumber(t *testing.T) {
 
 	r := s.Form(world.TeacherID, links+"/replace?user_id=3", "", http.StatusSeeOther)
 	page = s.Page(world.TeacherID, r.Header.Get("Location"))
-	world.WantParts(t, page, "The old link has stopped working.", world.CodeIn(s.Must(world.TeacherID, "GET /users/3/guardian-link", "")))
+	world.WantParts(t, page, "The old link has stopped working.",
+		world.CodeIn(s.Must(world.TeacherID, "GET /users/3/guardian-link", "")))
 	world.WantNone(t, page, world.AnisLink.Code(), "Budi")
 }
 
@@ -457,6 +465,7 @@ func TestSecretOfALinkIsRecordedNowhere(t *testing.T) {
 		t.Fatal(err)
 	}
 	world.WantParts(t, string(logged), "route=/family ")
-	all := events + string(logged) + s.Page(world.AdminID, "/admin/audit") + string(s.Get(world.AdminID, "/metrics").Bytes)
+	all := events + string(logged) + s.Page(world.AdminID,
+		"/admin/audit") + string(s.Get(world.AdminID, "/metrics").Bytes)
 	world.WantNone(t, all, world.AnisLink.Secret[10:], "abcde-fghjk", world.AnisPhone)
 }

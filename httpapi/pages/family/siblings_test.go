@@ -19,10 +19,12 @@ func TestChangedNumberIsOfferedForSiblings(t *testing.T) {
 	wantEndings := func(endings ...string) {
 		t.Helper()
 		for i, ending := range endings {
-			s.WantWords(world.AdminID, fmt.Sprintf("/people/%d/guardians", world.AniID+i), "Wagiyem Mother · 0800-1111-22"+ending)
+			s.WantWords(world.AdminID, fmt.Sprintf("/people/%d/guardians", world.AniID+i),
+				"Wagiyem Mother · 0800-1111-22"+ending)
 		}
 	}
-	s.WantWords(world.TeacherID, page, "also change it for Budi", "!"+texttest.English(t, "guardians.sibling.too", "Citra"),
+	s.WantWords(world.TeacherID, page, "also change it for Budi",
+		"!"+texttest.English(t, "guardians.sibling.too", "Citra"),
 		"Citra (", "Ask an admin")
 	world.WantParts(t, s.Page(world.TeacherID, page), `name="pick.2" value="on" checked`)
 

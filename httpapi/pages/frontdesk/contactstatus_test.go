@@ -39,7 +39,8 @@ func TestNoticesOfAnEarlierReleaseAreNoOpenItemsAfterTheirDay(t *testing.T) {
 
 	s.Node.SetUp(t, attendance.PutItem{Name: world.KeepsOpenItems.Name, Value: []byte("100000")})
 	s.WantStatuses(world.AdminID)
-	s.Want(s.Send(world.TeacherID, "POST /notices/answer", world.AnswerAbout(world.AniID, "told")), http.StatusForbidden, "forbidden")
+	s.Want(s.Send(world.TeacherID, "POST /notices/answer", world.AnswerAbout(world.AniID, "told")),
+		http.StatusForbidden, "forbidden")
 }
 
 func TestPrincipalSeesWhetherParentsWereToldAndDecidesNothing(t *testing.T) {

@@ -53,9 +53,11 @@ func TestFrontDeskShowsTheNewestLateAndFoldsTheRest(t *testing.T) {
 	for i, pupil := range []int{world.BudiID, world.AniID, dimas, world.CitraID} {
 		s.CheckInAt(fmt.Sprint("07:2", i), pupil, "in")
 	}
-	s.Form(world.AdminID, "/people/4/days/"+world.Monday+"/slip", "reason=Rain", http.StatusSeeOther) // It moves no row.
+	// It moves no row.
+	s.Form(world.AdminID, "/people/4/days/"+world.Monday+"/slip", "reason=Rain", http.StatusSeeOther)
 	wantOutline(s, "/desk", `late-(?:\d+|folded)`, fmt.Sprintf("late-5 late-%d late-3 late-folded late-4", dimas))
-	s.WantWords(world.AdminID, "/desk", "Late 4 newest first", "1 more Budi", "! 0 ", "!"+texttest.English(t, "desk.actions"),
+	s.WantWords(world.AdminID, "/desk", "Late 4 newest first", "1 more Budi", "! 0 ",
+		"!"+texttest.English(t, "desk.actions"),
 		"!"+texttest.Phrase(t, "tallied.absent", "absent"))
 }
 
@@ -217,7 +219,8 @@ func TestFrontDeskListsAllWhomItCountsAsNotHereYet(t *testing.T) {
 	wantOutline(s, "/desk/report", `not_yet-\d+`, "not_yet-3 not_yet-4 not_yet-5")
 
 	s.SetClock(world.Monday, "07:20")
-	s.Must(world.AdminID, "POST /notes", fmt.Sprintf(`{"user_id":3,"first":%q,"code":"sick","state":"requested"}`, world.Monday))
+	s.Must(world.AdminID, "POST /notes",
+		fmt.Sprintf(`{"user_id":3,"first":%q,"code":"sick","state":"requested"}`, world.Monday))
 	for _, path := range []string{"/desk", "/desk/report"} {
 		s.WantWords(world.AdminID, path, "3 not here yet")
 		wantOutline(s, path, `not_yet-\d+`, "not_yet-3 not_yet-4 not_yet-5")
@@ -241,7 +244,8 @@ func TestArrivalOfAPupilWhoStaysAbsentStoresNoReason(t *testing.T) {
 		s.WantWords(world.AdminID, sent.Header.Get("Location"), form.want)
 	}
 	notes, records := s.Must(world.AdminID, "GET /notes", ""), s.Must(world.AdminID, "GET /attendances?user_id=5", "")
-	if len(world.IDs(notes, "id")) != 0 || len(world.IDs(records, "id")) != 1 || s.DayMarks("user_id=5") != "absent corrected" {
+	if len(world.IDs(notes, "id")) != 0 || len(world.IDs(records, "id")) != 1 ||
+		s.DayMarks("user_id=5") != "absent corrected" {
 		t.Errorf("notes %s, records %s, letter %s", notes.Bytes, records.Bytes, s.DayMarks("user_id=5"))
 	}
 }

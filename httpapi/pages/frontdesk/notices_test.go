@@ -111,7 +111,9 @@ func TestRetractionWhoseAttendanceCodeIsAbsentAgainAsksForACall(t *testing.T) {
 	s.AddGuardian(world.AniID, world.AnisPhone)
 	s.AddNotice(world.Monday, world.AniID, attendance.NoticeSent, "")
 	day, _ := attendance.ParseDay(world.Monday)
-	key := attendance.NoticeKey{UserID: world.AniID, Day: day, Session: 1, About: attendance.Absent, Phone: world.AnisPhone}
+	key := attendance.NoticeKey{
+		UserID: world.AniID, Day: day, Session: 1, About: attendance.Absent, Phone: world.AnisPhone,
+	}
 	s.Node.SetUp(t, attendance.PutFact{Content: attendance.Notice{
 		NoticeKey: key.Retraction(), GroupID: 1, Code: attendance.Present, State: attendance.NoticeSent,
 	}})
@@ -121,6 +123,7 @@ func TestRetractionWhoseAttendanceCodeIsAbsentAgainAsksForACall(t *testing.T) {
 	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/desk")), call)
 	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/groups/1")), "1 family has not been told",
 		"Parents not told · wrongly retracted")
-	s.Must(world.AdminID, "POST /corrections", fmt.Sprintf(`{"user_id":3,"date":%q,"code":"sick","reason":"seen"}`, world.Monday))
+	s.Must(world.AdminID, "POST /corrections",
+		fmt.Sprintf(`{"user_id":3,"date":%q,"code":"sick","reason":"seen"}`, world.Monday))
 	world.WantAbsent(t, s.Page(world.AdminID, "/desk/messages"), call)
 }

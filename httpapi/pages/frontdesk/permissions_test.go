@@ -97,7 +97,9 @@ func TestWeeklyDutyAppliesOnItsWeekday(t *testing.T) {
 	s := world.NewSchool(t)
 	s.Form(world.AdminID, "/admin/duties", "user_id=2&kind=front_desk&weekday=2&last=2026-12-01&first="+world.Monday, http.StatusSeeOther)
 	s.WantWords(world.AdminID, "/admin/duties", "Guru Front desk · Every Tuesday · 23 Nov 2026 – 1 Dec 2026")
-	for day, want := range map[string]bool{world.Monday: false, world.Tuesday: true, "2026-12-01": true, "2026-12-08": false} {
+	for day, want := range map[string]bool{
+		world.Monday: false, world.Tuesday: true, "2026-12-01": true, "2026-12-08": false,
+	} {
 		s.SetClock(day, "07:00")
 		if got := strings.Contains(s.Page(world.TeacherID, "/me"), `href="/desk"`); got != want {
 			t.Errorf("%s: link to the front desk: %t", day, got)
@@ -176,7 +178,8 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 	s.SetClock(world.Monday, "07:20")
 	world.WantParts(t, s.Page(world.TeacherID, "/groups/1/roll-call"), `name="pick.3" value="on" checked>`, `name="pick.4" value="on">`)
 	for range 2 { // Budi has forgotten his card
-		s.Form(world.TeacherID, "/groups/1/roll-call", "was.5=&why.5=away&"+world.AnisAway+world.Monday+"&key="+world.Key1, http.StatusSeeOther)
+		s.Form(world.TeacherID, "/groups/1/roll-call",
+			"was.5=&why.5=away&"+world.AnisAway+world.Monday+"&key="+world.Key1, http.StatusSeeOther)
 	}
 	s.CheckInAt("07:30", world.CitraID, "in")
 	if got := s.DayMarks("group_id=1"); got != "present not_in_class, present, late 30" {
@@ -184,17 +187,21 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 	}
 	s.WantRows(world.AdminID, "/desk", "late-5: Citra X-1 · Late by 30 min, 07:30 · gate T Slip",
 		"action-3: Ani X-1 · not in class 07:20 · came 07:00 · gate")
-	world.WantParts(t, string(s.Must(world.TeacherID, "GET /days?user_id=3", "").Bytes), `"not_in_class_at":"2026-11-23T00:20:00.000Z"`)
+	world.WantParts(t, string(s.Must(world.TeacherID, "GET /days?user_id=3", "").Bytes),
+		`"not_in_class_at":"2026-11-23T00:20:00.000Z"`)
 
-	again := s.Must(world.TeacherID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","session":1,"all_present":true}`)
+	again := s.Must(world.TeacherID, "POST /roll-calls",
+		`{"group_id":1,"date":"2026-11-23","session":1,"all_present":true}`)
 	s.WantAni(world.Monday, "present")
 	for _, path := range []string{again.Header.Get("Location"), "/api/v1/roll-calls?group_id=1&date=" + world.Monday} {
-		world.WantParts(t, string(s.Get(world.TeacherID, path).Bytes), `{"id":1,`, `"at":"2026-11-23T00:30:00.000Z","missing":[]`)
+		world.WantParts(t, string(s.Get(world.TeacherID, path).Bytes), `{"id":1,`,
+			`"at":"2026-11-23T00:30:00.000Z","missing":[]`)
 	}
 	for _, body := range []string{
 		`"date":"2026-11-24","missing":[]`, `"date":"2026-11-23","missing":[2]`, `"date":"2026-11-23"`,
 	} {
-		s.Want(s.Send(world.AdminID, "POST /roll-calls", `{"group_id":1,`+body+`}`), http.StatusBadRequest, "invalid_body")
+		s.Want(s.Send(world.AdminID, "POST /roll-calls", `{"group_id":1,`+body+`}`), http.StatusBadRequest,
+			"invalid_body")
 	}
 }
 
@@ -298,15 +305,19 @@ func TestEvacuationListFollowsTheLatestSighting(t *testing.T) {
 		steps  []world.Step
 		inside bool
 	}{
-		"present by hand, at noon":         {[]world.Step{at("07:20"), byHand, at("12:30")}, true},
-		"present by hand after a break":    {[]world.Step{in, tap("12:05", "out"), at("13:10"), world.Correct(`"session":2,"code":"present"`)}, true},
-		"present by hand after leaving":    {[]world.Step{tap("11:00", "out"), at("11:30"), byHand}, false},
-		"the morning corrected at night":   {[]world.Step{tap("13:00", "in"), tap("17:00", "out"), at("18:00"), byHand}, false},
-		"sick, but not checked out":        {[]world.Step{in, at("09:00"), world.Correct(`"code":"sick"`)}, true},
-		"checked in by a friend":           {[]world.Step{in, at("07:20"), world.Correct(`"in":"none"`)}, false},
-		"corrected to absent, then came":   {[]world.Step{at("07:20"), world.Correct(`"code":"absent"`), tap("09:00", "in")}, true},
-		"before an announced departure":    {[]world.Step{in, at("09:00"), world.Correct(`"out":"11:00"`)}, true},
-		"after an announced departure":     {[]world.Step{in, at("09:00"), world.Correct(`"out":"11:00"`), at("11:00")}, false},
+		"present by hand, at noon":       {[]world.Step{at("07:20"), byHand, at("12:30")}, true},
+		"present by hand after a break":  {[]world.Step{in, tap("12:05", "out"), at("13:10"), world.Correct(`"session":2,"code":"present"`)}, true},
+		"present by hand after leaving":  {[]world.Step{tap("11:00", "out"), at("11:30"), byHand}, false},
+		"the morning corrected at night": {[]world.Step{tap("13:00", "in"), tap("17:00", "out"), at("18:00"), byHand}, false},
+		"sick, but not checked out":      {[]world.Step{in, at("09:00"), world.Correct(`"code":"sick"`)}, true},
+		"checked in by a friend":         {[]world.Step{in, at("07:20"), world.Correct(`"in":"none"`)}, false},
+		"corrected to absent, then came": {
+			[]world.Step{at("07:20"), world.Correct(`"code":"absent"`), tap("09:00", "in")}, true,
+		},
+		"before an announced departure": {[]world.Step{in, at("09:00"), world.Correct(`"out":"11:00"`)}, true},
+		"after an announced departure": {
+			[]world.Step{in, at("09:00"), world.Correct(`"out":"11:00"`), at("11:00")}, false,
+		},
 		"an arrival that a teacher enters": {[]world.Step{at("09:00"), world.Correct(`"in":"07:05"`)}, true},
 	} {
 		s := world.NewSchool(t)
@@ -333,7 +344,8 @@ func TestDayOfAPupilTakesNotesAndCorrections(t *testing.T) {
 
 	world.WantParts(t, s.Page(world.TeacherID, earlier), earlier+"/corrections")
 	world.WantAbsent(t, s.Page(world.TeacherID, "/people/3/days/2026-11-14"), "/corrections")
-	s.Form(world.TeacherID, earlier+"/notes", world.OtherDates+"code=on_duty&first=2026-11-19&last=2026-11-20&text=lomba",
+	s.Form(world.TeacherID, earlier+"/notes",
+		world.OtherDates+"code=on_duty&first=2026-11-19&last=2026-11-20&text=lomba",
 		http.StatusSeeOther)
 	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, today)),
 		"On school duty · approved 19 Nov 2026 – 20 Nov 2026 · lomba Add a photo of the letter Undo")
@@ -379,10 +391,13 @@ func TestSchoolCanTurnOffRequestsOfPupils(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	s.Form(world.AniID, "/history", world.OtherDates+"code=sick&first="+world.Monday, http.StatusSeeOther)
-	seen := regexp.MustCompile(`name="seen" value="(\w+)"`).FindStringSubmatch(s.Page(world.AdminID, "/admin/params"))[1]
-	s.Form(world.AdminID, "/admin/params", world.ParamsForm+"&no_requests=on&step=apply&seen="+seen, http.StatusSeeOther)
+	seen := regexp.MustCompile(`name="seen" value="(\w+)"`).
+		FindStringSubmatch(s.Page(world.AdminID, "/admin/params"))[1]
+	s.Form(world.AdminID, "/admin/params", world.ParamsForm+"&no_requests=on&step=apply&seen="+seen,
+		http.StatusSeeOther)
 	world.WantAbsent(t, s.Page(world.AniID, "/history"), texttest.English(t, "leavesheet.ask"))
-	s.Want(s.Send(world.AniID, "POST /notes", `{"first":"2026-11-24","code":"sick"}`), http.StatusForbidden, "forbidden")
+	s.Want(s.Send(world.AniID, "POST /notes", `{"first":"2026-11-24","code":"sick"}`), http.StatusForbidden,
+		"forbidden")
 	s.Press(world.AniID, "/history", "withdrawn")
 	s.Must(world.TeacherID, "POST /notes", `{"first":"2026-11-24","code":"sick"}`)
 	world.WantParts(t, string(s.Must(world.AdminID, "GET /logs?event_type=params.set", "").Bytes), `"no_requests":true`)

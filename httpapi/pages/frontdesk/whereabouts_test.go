@@ -47,7 +47,8 @@ func TestPupilWithAnOpenPassIsOutOnEveryPage(t *testing.T) {
 	wantOut := func() {
 		t.Helper()
 		const row = "Left at 09:30 with a pass"
-		s.WantWords(world.TeacherID, "/groups/1", "X-1 · 1 at school", "2 of 2 have come today", "Out now Ani "+row, "1 left")
+		s.WantWords(world.TeacherID, "/groups/1", "X-1 · 1 at school", "2 of 2 have come today", "Out now Ani "+row,
+			"1 left")
 		s.WantWords(world.TeacherID, "/groups/1?show=left", "Ani")
 		s.WantWords(world.TeacherID, "/", "1 of 2 here", "Ani "+row)
 		for _, path := range []string{"/desk", "/desk/report"} {
@@ -75,7 +76,8 @@ func TestOverduePupilStaysAtTheDeskAfterAScanOnTheWayOut(t *testing.T) {
 	givePass(s, "09:02", world.BudiID, "10:00")
 	wantScan(s, "09:04", world.AniID, "out out")
 	s.WantWords(world.AdminID, "/desk/report", "2 left", "2 left early or with a pass", "!· left early")
-	world.WantAbsent(t, string(s.Must(world.AdminID, "GET /days?user_id=3&date="+world.Monday, "").Bytes), `"left_early"`)
+	world.WantAbsent(t, string(s.Must(world.AdminID, "GET /days?user_id=3&date="+world.Monday, "").Bytes),
+		`"left_early"`)
 
 	s.SetClock(world.Monday, "10:20")
 	s.WantWords(world.AdminID, "/desk", "Needs action 2")
@@ -102,7 +104,8 @@ func TestBackAlwaysEndsAPass(t *testing.T) {
 		},
 		"with a pass that was entered after the scan": func(s world.School) {
 			wantScan(s, "09:07", world.AniID, "again in")
-			s.Form(world.AdminID, world.AniToday+"/departures", "form=permit&text=x&from=09:02&until=12:00", http.StatusSeeOther)
+			s.Form(world.AdminID, world.AniToday+"/departures", "form=permit&text=x&from=09:02&until=12:00",
+				http.StatusSeeOther)
 			s.WantWords(world.AdminID, "/desk/inside", "May still be at school (1)")
 		},
 	} {
@@ -119,7 +122,8 @@ func TestBackAlwaysEndsAPass(t *testing.T) {
 			s.SetClock(world.Monday, "12:20")
 			s.WantWords(world.AdminID, "/desk", "!"+texttest.English(t, "desk.actions"))
 			s.WantWords(world.TeacherID, "/groups/1", "X-1 · 2 at school")
-			s.WantWords(world.AdminID, "/desk/inside", "2 people are at school", "!"+texttest.English(t, "inside.unsure"))
+			s.WantWords(world.AdminID, "/desk/inside", "2 people are at school",
+				"!"+texttest.English(t, "inside.unsure"))
 			s.WantAgreement()
 		})
 	}

@@ -61,7 +61,8 @@ func TestDecisionStandsAboveTheFirstRollAndEndsWhenUndone(t *testing.T) {
 	s := world.NewStaff(t)
 	s.Node.SetUp(t, settings.Gate.Put(false))
 	s.SetClock(world.Monday, "07:12")
-	s.Must(world.AdminID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"first":"2026-12-03","code":"sick"}`, world.TeacherID))
+	s.Must(world.AdminID, "POST /notes",
+		fmt.Sprintf(`{"user_id":%d,"first":"2026-12-03","code":"sick"}`, world.TeacherID))
 	s.Must(world.TeacherID, "POST /notes", `{"first":"2026-12-01","code":"excused"}`)
 	s.Must(world.PrincipalID, "PATCH /notes/2", `{"state":"approved"}`)
 	world.WantParts(t, s.Page(world.TeacherID, "/"), `<form class="roll`)

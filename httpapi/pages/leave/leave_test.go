@@ -14,8 +14,10 @@ import (
 func TestPupilRequestsHoursOfLeaveAndIsNotLate(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
-	s.Form(world.AniID, "/history", world.OtherDates+"code=excused&from=10:00&until=07:00&first="+world.Monday, http.StatusBadRequest)
-	s.Form(world.AniID, "/history", world.OtherDates+"code=excused&from=07:00&until=10:00&first="+world.Monday, http.StatusSeeOther)
+	s.Form(world.AniID, "/history", world.OtherDates+"code=excused&from=10:00&until=07:00&first="+world.Monday,
+		http.StatusBadRequest)
+	s.Form(world.AniID, "/history", world.OtherDates+"code=excused&from=07:00&until=10:00&first="+world.Monday,
+		http.StatusSeeOther)
 	s.WantWords(world.TeacherID, "/groups/1", "Ani requests leave 06:58 · 07:00–10:00")
 	s.Press(world.TeacherID, "/groups/1", "approved")
 
@@ -24,7 +26,8 @@ func TestPupilRequestsHoursOfLeaveAndIsNotLate(t *testing.T) {
 		"!"+texttest.English(t, "class.deadline", "08:00"))
 	s.WantWords(world.AdminID, "/desk", "1 with partial or refused leave",
 		"!"+texttest.English(t, "flag.came_although_excused"))
-	world.WantParts(t, string(s.Must(world.AniID, "GET /days", "").Bytes), `"next_change_at":"2026-11-23T04:00:00.000Z"`)
+	world.WantParts(t, string(s.Must(world.AniID, "GET /days", "").Bytes),
+		`"next_change_at":"2026-11-23T04:00:00.000Z"`)
 
 	s.PairKiosk()
 	s.GiveCard(world.AniID, "0012345678")
@@ -69,16 +72,19 @@ func TestPermitHasASlipAndKeepsTheListsRight(t *testing.T) {
 	s := world.NewSchool(t)
 	s.CheckInAt("06:55", world.AniID, "in")
 	s.SetClock(world.Monday, "09:00")
-	wrong := s.Form(world.TeacherID, world.AniToday+"/departures", "form=permit&until=08:00&text=Dokter", http.StatusBadRequest)
+	wrong := s.Form(world.TeacherID, world.AniToday+"/departures", "form=permit&until=08:00&text=Dokter",
+		http.StatusBadRequest)
 	world.WantParts(t, string(wrong.Bytes), `id="departure" open`, `id="wrong-permit-from"`, `value="Dokter"`)
-	saved := s.Form(world.TeacherID, world.AniToday+"/departures", "form=permit&until=10:00&text=Dokter", http.StatusSeeOther)
+	saved := s.Form(world.TeacherID, world.AniToday+"/departures", "form=permit&until=10:00&text=Dokter",
+		http.StatusSeeOther)
 	slip := saved.Header.Get("Location")
 	s.WantWords(world.TeacherID, slip, "Exit pass Name Ani Class X-1", "Leaves at 09:00 Back by 10:00 Reason Dokter")
 
 	const ticked = `name="pick.3" value="on" checked`
 	s.WantWords(world.AdminID, "/desk/inside", "!Ani")
 	world.WantAbsent(t, s.Page(world.TeacherID, "/groups/1/roll-call"), ticked)
-	s.Form(world.TeacherID, "/groups/1/roll-call", "was.3=away&why.3=away&session=1&date="+world.Monday, http.StatusSeeOther)
+	s.Form(world.TeacherID, "/groups/1/roll-call", "was.3=away&why.3=away&session=1&date="+world.Monday,
+		http.StatusSeeOther)
 	s.WantWords(world.TeacherID, "/groups/1", "Out now Ani Due back at 10:00 · left 09:00 H Back",
 		"!"+texttest.Phrase(t, "flag.not_in_class", "not in class"))
 
@@ -117,7 +123,8 @@ func TestTripOffersTheTeacherOnlyToThoseWhoMayExcuseHer(t *testing.T) {
 	world.WantAbsent(t, s.Page(world.TeacherID, "/groups/1/notes"), `"pick.2"`)
 	world.WantParts(t, s.Page(world.AdminID, "/groups/1/notes"), `"pick.2" value="on">`)
 
-	s.Form(world.AdminID, "/groups/1/notes", "code=on_duty&pick.2=on&pick.3=on&first="+world.Monday, http.StatusSeeOther)
+	s.Form(world.AdminID, "/groups/1/notes", "code=on_duty&pick.2=on&pick.3=on&first="+world.Monday,
+		http.StatusSeeOther)
 	s.WantWords(world.AdminID, "/note-batches/1", "2 people", "Guru")
 }
 
@@ -145,7 +152,8 @@ func TestTripIsOneRowThatChangesAsAWhole(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	s.SetClock(world.Monday, "08:30")
-	world.WantParts(t, s.Page(world.TeacherID, "/groups/1/notes"), `"pick.3" value="on" checked`, `"pick.4" value="on" checked`)
+	world.WantParts(t, s.Page(world.TeacherID, "/groups/1/notes"), `"pick.3" value="on" checked`,
+		`"pick.4" value="on" checked`)
 	const trip = "code=on_duty&text=Museum&first=" + world.Monday
 	none := s.Form(world.TeacherID, "/groups/1/notes", trip, http.StatusBadRequest)
 	world.WantParts(t, string(none.Bytes), "1.000", `value="Museum"`)
@@ -154,7 +162,8 @@ func TestTripIsOneRowThatChangesAsAWhole(t *testing.T) {
 	}
 	s.WantRows(world.AdminID, "/desk", "batch-1: D On school duty · 3 people 23 Nov 2026 · Museum")
 	s.WantWords(world.TeacherID, "/groups/1", "On school duty · 2 people", "2 on group leave")
-	s.WantWords(world.TeacherID, "/note-batches/1", "Ani", "!Citra", "!"+texttest.Phrase(t, "batch.change", "for everyone"))
+	s.WantWords(world.TeacherID, "/note-batches/1", "Ani", "!Citra",
+		"!"+texttest.Phrase(t, "batch.change", "for everyone"))
 
 	s.Press(world.TeacherID, "/note-batches/1", "withdrawn") // takes Ani out
 	s.Form(world.AdminID, "/note-batches/1", "seq=1&code=excused&first="+world.Monday, http.StatusConflict)
@@ -174,8 +183,10 @@ func TestPupilsDayExtendsAnOldNote(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	s.Must(world.AdminID, "POST /notes", `{"user_id":3,"first":"2026-11-02","last":"2026-11-23","code":"sick"}`)
-	world.WantParts(t, s.Page(world.TeacherID, world.AniToday), `id="end-1-last" name="last" type="date" value="2026-11-23"`)
-	s.Form(world.TeacherID, world.AniToday+"/notes/end", "form=end-1&id=1&seq=999&last="+world.Tuesday, http.StatusSeeOther)
+	world.WantParts(t, s.Page(world.TeacherID, world.AniToday),
+		`id="end-1-last" name="last" type="date" value="2026-11-23"`)
+	s.Form(world.TeacherID, world.AniToday+"/notes/end", "form=end-1&id=1&seq=999&last="+world.Tuesday,
+		http.StatusSeeOther)
 	s.WantDayMarks(world.AniID, world.Tuesday, "sick")
 }
 

@@ -32,7 +32,8 @@ func TestOneSendingOverADayOffIsOneRequestWithOnePhoto(t *testing.T) {
 	s.SetClock(saturday, "06:00")
 	wantTiles(t, mother.Open(world.AnisReport, http.StatusOK), "[11-28] 11-30")
 
-	sent := mother.Post(world.AnisReport, world.Tiles("sick", saturday, nextMonday), http.StatusOK, "28 Nov 2026 – 30 Nov 2026")
+	sent := mother.Post(world.AnisReport, world.Tiles("sick", saturday, nextMonday), http.StatusOK,
+		"28 Nov 2026 – 30 Nov 2026")
 	world.WantParts(t, sent, `href="`+world.MothersPhoto+`"`)
 	upload(mother, world.PhotoForm(world.LetterFile(t)), http.StatusOK)
 	world.WantAbsent(t, mother.Open("/family", http.StatusOK), "Add a photo")
@@ -53,7 +54,8 @@ func TestSkippedSchoolDayIsLeftOutEverywhere(t *testing.T) {
 	s, mother := world.NewFamily(t)
 	const wednesday, thursday = "2026-11-25", "2026-11-26"
 	const saturday = "2026-11-28"
-	sent := mother.Post(world.AnisReport, world.Tiles("sick", world.Monday, world.Tuesday, thursday, saturday), http.StatusOK)
+	sent := mother.Post(world.AnisReport, world.Tiles("sick", world.Monday, world.Tuesday, thursday, saturday),
+		http.StatusOK)
 	world.WantParts(t, sent, `href="`+world.MothersPhoto+`"`)
 
 	stored := s.Must(world.TeacherID, "GET /notes/1", "")
@@ -79,7 +81,8 @@ func TestShortenedNoteIncludesTheDaysThatItGains(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	s.CallRolls(1, "2026-11-17", "2026-11-19", world.AniID)
-	s.Form(world.TeacherID, world.AnisMonday+"/notes", world.Tiles("sick", "2026-11-17", "2026-11-19"), http.StatusSeeOther)
+	s.Form(world.TeacherID, world.AnisMonday+"/notes", world.Tiles("sick", "2026-11-17", "2026-11-19"),
+		http.StatusSeeOther)
 
 	for range 2 { // The second request is a retry.
 		shortened := s.Send(world.TeacherID, "PATCH /notes/1", `{"last":"2026-11-17"}`, "Idempotency-Key", world.Key1)
@@ -95,7 +98,8 @@ func TestSheetSaysWhichDaysItCanSaveDuringAnUpgrade(t *testing.T) {
 	s, mother := world.NewFamily(t)
 	s.Node.Set(func(n *world.FakeNode) { n.ProposeErr = cluster.ErrUpgrading })
 	const advice = "tick only school days that follow each other"
-	refused := mother.Post(world.AnisReport, world.Tiles("sick", world.Monday, "2026-11-25"), http.StatusServiceUnavailable, advice)
+	refused := mother.Post(world.AnisReport, world.Tiles("sick", world.Monday, "2026-11-25"),
+		http.StatusServiceUnavailable, advice)
 	wantTiles(t, refused, "[11-23] 11-24 [11-25]")
 }
 
@@ -141,8 +145,10 @@ func TestTeacherIsAskedBeforeTheSameNoteIsSavedTwice(t *testing.T) {
 	const path = world.AnisMonday + "/notes"
 	s.Form(world.TeacherID, path, world.Tiles("sick", world.Monday, world.Tuesday), http.StatusSeeOther)
 
-	answer := overlapAnswer(t, string(s.Form(world.TeacherID, path, world.Tiles("sick", world.Monday), http.StatusOK).Bytes))
-	s.Form(world.TeacherID, path, world.Tiles("sick", world.Tuesday)+answer, http.StatusOK) // The answer was about another day.
+	answer := overlapAnswer(t,
+		string(s.Form(world.TeacherID, path, world.Tiles("sick", world.Monday), http.StatusOK).Bytes))
+	// The answer was about another day.
+	s.Form(world.TeacherID, path, world.Tiles("sick", world.Tuesday)+answer, http.StatusOK)
 	s.WantCount("notes", 1)
 	s.Form(world.TeacherID, path, world.Tiles("sick", world.Monday)+answer, http.StatusSeeOther)
 	s.WantCount("notes", 2)
@@ -172,7 +178,8 @@ func TestRequestWithoutASchoolDayIsRefusedInsideTheSheet(t *testing.T) {
 
 	refused := mother.Post(world.AnisReport, sunday, http.StatusBadRequest, "There is no school on these days.")
 	world.WantParts(t, refused, `value="demam"`, `value="2026-11-29"`)
-	world.WantParts(t, string(s.Form(world.AniID, "/history", sunday, http.StatusBadRequest).Bytes), `id="wrong-school_day"`)
+	world.WantParts(t, string(s.Form(world.AniID, "/history", sunday, http.StatusBadRequest).Bytes),
+		`id="wrong-school_day"`)
 	s.WantCount("notes", 0) // Only a stored request is confirmed by a message.
 
 	mother.Post(world.AnisReport, sunday+"&last=2026-11-30", http.StatusOK)
@@ -183,7 +190,8 @@ func TestOtherDatesBeginOnTheDayOfThePage(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	for day, first := range map[string]string{"2026-11-18": "2026-11-18", "2026-11-01": world.Monday} {
-		world.WantParts(t, s.Page(world.TeacherID, "/people/3/days/"+day+"?leave=sick"), `type="date" value="`+first+`"`)
+		world.WantParts(t, s.Page(world.TeacherID, "/people/3/days/"+day+"?leave=sick"),
+			`type="date" value="`+first+`"`)
 	}
 
 	reversed := world.OtherDates + "code=sick&first=" + world.Monday + "&last=2026-11-18"
@@ -194,7 +202,8 @@ func TestOtherDatesBeginOnTheDayOfThePage(t *testing.T) {
 func TestActingTeacherIsRefusedInsideTheSheet(t *testing.T) {
 	t.Parallel()
 	s := world.NewSmallSchool(t, true)
-	s.Want(s.NameBayu(world.AdminID, `"first":"`+world.Jan12+`","last":"`+world.Jan14+`","runs_class":true`), http.StatusCreated, "")
+	s.Want(s.NameBayu(world.AdminID, `"first":"`+world.Jan12+`","last":"`+world.Jan14+`","runs_class":true`),
+		http.StatusCreated, "")
 	const day = "/people/3/days/" + world.Jan13
 
 	world.WantParts(t, s.Page(world.TheSubstitute, day+"?leave=sick"), `min="`+world.Jan12+`"`)

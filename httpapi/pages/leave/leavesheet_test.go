@@ -41,7 +41,8 @@ func TestSheetOffersTheLastAbsencesThatTheUserMayChange(t *testing.T) {
 	wantTiles(t, s.Page(world.TeacherID, world.AnisMonday+"?leave=excused"), "11-16 11-17 11-18 11-19 [11-23] 11-24")
 
 	// A report opens the first of the month, which the teacher cannot change.
-	world.WantParts(t, s.Page(world.TeacherID, "/people/3/days/2026-11-01"), `href="/people/3/days/2026-11-01?leave=sick"`)
+	world.WantParts(t, s.Page(world.TeacherID, "/people/3/days/2026-11-01"),
+		`href="/people/3/days/2026-11-01?leave=sick"`)
 	wantTiles(t, s.Page(world.TeacherID, "/people/3/days/2026-11-01?leave=sick"), "11-16 11-17 11-18 11-19 11-23 11-24")
 
 	s.CheckInAt("06:59", world.AniID, "in")
@@ -52,9 +53,11 @@ func TestSheetStoresOneNoteForTheTickedDaysOnce(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	s.CallRolls(1, "2026-11-16", "2026-11-20", world.AniID)
-	form := world.Tiles("sick", "2026-11-17", "2026-11-19", "2026-11-20") + "&first=" + world.Monday + "&key=" + world.Key1
+	form := world.Tiles("sick", "2026-11-17", "2026-11-19",
+		"2026-11-20") + "&first=" + world.Monday + "&key=" + world.Key1
 	for range 2 {
-		saved := s.Follow(world.TeacherID, s.Form(world.TeacherID, world.AnisMonday+"/notes", form, http.StatusSeeOther))
+		saved := s.Follow(world.TeacherID,
+			s.Form(world.TeacherID, world.AnisMonday+"/notes", form, http.StatusSeeOther))
 		world.WantParts(t, string(saved.Bytes), "Ani · Sakit · Selasa, 17 November 2026; 19 Nov 2026 – 20 Nov 2026")
 	}
 	s.WantCount("notes", 1)
@@ -73,10 +76,19 @@ func TestRefusedSheetStoresNothingAndKeepsItsInput(t *testing.T) {
 		tiles  string
 	}{
 		{world.Tiles("sick") + "&first=" + world.Monday, http.StatusBadRequest, "11-23 11-24"},
-		{world.Tiles("sick", world.Monday) + "&when=span&first=" + world.Tuesday, http.StatusBadRequest, "[11-23] 11-24"},
-		{world.Tiles("sick", "2026-11-20", world.Monday) + "&from=10:00", http.StatusBadRequest, "[11-20] [11-23] 11-24"},
+		{
+			world.Tiles("sick", world.Monday) + "&when=span&first=" + world.Tuesday, http.StatusBadRequest,
+			"[11-23] 11-24",
+		},
+		{
+			world.Tiles("sick", "2026-11-20", world.Monday) + "&from=10:00", http.StatusBadRequest,
+			"[11-20] [11-23] 11-24",
+		},
 		{world.Tiles("sick", "2026-11-02", world.Monday), http.StatusForbidden, "[11-02] [11-23] 11-24"},
-		{world.OtherDates + "code=sick&first=" + world.Tuesday + "&last=" + world.Monday, http.StatusBadRequest, "11-23 11-24"},
+		{
+			world.OtherDates + "code=sick&first=" + world.Tuesday + "&last=" + world.Monday, http.StatusBadRequest,
+			"11-23 11-24",
+		},
 	} {
 		page := string(s.Form(world.TeacherID, world.AnisMonday+"/notes", tc.form+"&text=demam", tc.status).Bytes)
 		world.WantParts(t, page, `value="demam"`)
@@ -149,7 +161,8 @@ func TestGuardianSendsALateLetterForSeveralRuns(t *testing.T) {
 func TestTodaysStaffListNamesAnnualLeave(t *testing.T) {
 	t.Parallel()
 	s := world.NewStaff(t)
-	s.Must(world.AdminID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"first":"2026-11-23","reason":"annual_leave"}`, world.SariID))
+	s.Must(world.AdminID, "POST /notes",
+		fmt.Sprintf(`{"user_id":%d,"first":"2026-11-23","reason":"annual_leave"}`, world.SariID))
 	_, today, _ := strings.Cut(s.Page(world.AdminID, "/timesheets"), `id="today"`)
 	today, _, _ = strings.Cut(today, "</section>")
 	world.WantParts(t, today, "Annual leave")
@@ -173,7 +186,8 @@ func TestLeaveInAClosedMonthAsksForItsReason(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	s.CloseNovember()
-	refused := s.Form(world.AdminID, "/people/3/days/"+world.Monday+"/notes", world.OtherDates+"code=sick&first="+world.Monday,
+	refused := s.Form(world.AdminID, "/people/3/days/"+world.Monday+"/notes",
+		world.OtherDates+"code=sick&first="+world.Monday,
 		http.StatusBadRequest)
 	s.WantPage(refused, http.StatusBadRequest, `id="wrong-text"`, "Wajib diisi jika bulannya sudah ditutup")
 }

@@ -76,13 +76,17 @@ func TestParentAddsAPhotoWithoutJavaScriptAndTheTeacherSeesIt(t *testing.T) {
 	t.Parallel()
 	s, mother := world.NewFamily(t)
 	world.WantAbsent(t, mother.Open(world.AnisPage+"/report", http.StatusOK, "Optional."), "backups", "30 days")
-	world.WantParts(t, mother.Post(world.AnisPage+"/report", world.Tiles("sick", world.Monday), http.StatusOK), `href="`+world.MothersPhoto+`"`)
+	world.WantParts(t, mother.Post(world.AnisPage+"/report", world.Tiles("sick", world.Monday), http.StatusOK),
+		`href="`+world.MothersPhoto+`"`)
 	world.WantParts(t, mother.Open(world.MothersPhoto, http.StatusOK, "Send the photo"), `name="photo" required`)
 
-	upload(mother, world.PhotoForm([]byte("%PDF-1.7")), http.StatusUnprocessableEntity, world.NoteArrived, "not a photo")
-	upload(mother, world.PhotoForm(make([]byte, photos.MaxUpload)), http.StatusRequestEntityTooLarge, world.NoteArrived, "too large")
+	upload(mother, world.PhotoForm([]byte("%PDF-1.7")), http.StatusUnprocessableEntity, world.NoteArrived,
+		"not a photo")
+	upload(mother, world.PhotoForm(make([]byte, photos.MaxUpload)), http.StatusRequestEntityTooLarge, world.NoteArrived,
+		"too large")
 	upload(mother, world.PhotoForm(world.LetterFile(t))[:2000], http.StatusUnprocessableEntity, world.NoteArrived)
-	upload(mother, world.PhotoForm(world.LetterFile(t)), http.StatusOK, "The photo has arrived.", "deleted on 21 Feb 2027")
+	upload(mother, world.PhotoForm(world.LetterFile(t)), http.StatusOK, "The photo has arrived.",
+		"deleted on 21 Feb 2027")
 	world.WantParts(t, mother.Open("/family", http.StatusOK), `src="`+world.MothersPhoto+`.jpg"`)
 
 	const image = `src="/notes/1/photo.jpg"`
@@ -91,7 +95,8 @@ func TestParentAddsAPhotoWithoutJavaScriptAndTheTeacherSeesIt(t *testing.T) {
 	}
 	world.WantAbsent(t, s.Page(world.AniID, "/notes/1/photo"), image)
 	s.Want(s.Get(world.AniID, "/notes/1/photo.jpg"), http.StatusForbidden, "")
-	if r := s.Get(world.TeacherID, "/notes/1/photo.jpg"); r.Header.Get("Cache-Control") != "no-store" || r.StatusCode != 200 {
+	if r := s.Get(world.TeacherID, "/notes/1/photo.jpg"); r.Header.Get("Cache-Control") != "no-store" ||
+		r.StatusCode != 200 {
 		t.Errorf("status %d, headers %v", r.StatusCode, r.Header)
 	}
 
@@ -99,7 +104,8 @@ func TestParentAddsAPhotoWithoutJavaScriptAndTheTeacherSeesIt(t *testing.T) {
 	father := s.NewParent()
 	father.Try(world.AnisLink.Code(), "1111", http.StatusOK, "With a letter.")
 	father.Open(world.MothersPhoto+".jpg", http.StatusForbidden)
-	mother.Post(world.MothersPhoto+"/remove", "key="+world.Key1, http.StatusOK, "The photo was removed.", "Send the photo")
+	mother.Post(world.MothersPhoto+"/remove", "key="+world.Key1, http.StatusOK, "The photo was removed.",
+		"Send the photo")
 }
 
 func TestReceiptOffersThePhotoForItsNote(t *testing.T) {
@@ -109,9 +115,11 @@ func TestReceiptOffersThePhotoForItsNote(t *testing.T) {
 	saved := s.Follow(world.TeacherID, s.Form(world.TeacherID, world.AnisMonday+"/notes", form, http.StatusSeeOther))
 	world.WantParts(t, string(saved.Bytes), `href="/notes/1/photo"`)
 
-	saved = s.Follow(world.TeacherID, s.Form(world.TeacherID, "/history", world.Tiles("sick", world.Tuesday), http.StatusSeeOther))
+	saved = s.Follow(world.TeacherID,
+		s.Form(world.TeacherID, "/history", world.Tiles("sick", world.Tuesday), http.StatusSeeOther))
 	world.WantParts(t, string(saved.Bytes), `href="/notes/2/photo"`)
-	world.WantAbsent(t, s.Page(world.TeacherID, "/history?did=requested&photo=//evil.example/notes/1/photo"), "evil.example")
+	world.WantAbsent(t, s.Page(world.TeacherID, "/history?did=requested&photo=//evil.example/notes/1/photo"),
+		"evil.example")
 }
 
 func TestNoPageOffersAPhotoWhileTheyAreOff(t *testing.T) {
@@ -121,6 +129,7 @@ func TestNoPageOffersAPhotoWhileTheyAreOff(t *testing.T) {
 	world.WantAbsent(t, mother.Open(world.AnisPage+"/report", http.StatusOK), texttest.English(t, "photo.about"))
 	receipt := mother.Post(world.AnisPage+"/report", world.Tiles("sick", world.Monday), http.StatusOK)
 	world.WantAbsent(t, receipt, texttest.English(t, "photo.add"))
-	upload(mother, world.PhotoForm(world.LetterFile(t)), http.StatusConflict, world.NoteArrived, "does not accept photos")
+	upload(mother, world.PhotoForm(world.LetterFile(t)), http.StatusConflict, world.NoteArrived,
+		"does not accept photos")
 	s.WantCount("notes", 1)
 }

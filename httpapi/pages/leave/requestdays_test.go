@@ -73,11 +73,13 @@ func TestReasonForAClosedMonthFollowsTheParentsRemark(t *testing.T) {
 		s, mother := world.NewFamily(t)
 		s.SetClock(dec1, "09:00")
 		s.Must(world.AdminID, "POST /closings", `{"group_id":1,"month":"2026-11"}`)
-		mother.Post(world.AnisReport, world.OtherDates+"code=sick&first="+nov30+"&last="+nov30+"&text="+remark, http.StatusOK)
+		mother.Post(world.AnisReport, world.OtherDates+"code=sick&first="+nov30+"&last="+nov30+"&text="+remark,
+			http.StatusOK)
 
 		path, body := s.ButtonOf(s.Page(world.AdminID, "/reviews"), "approved")
 		s.Form(world.AdminID, path, body+"&text=Surat", http.StatusSeeOther)
-		world.WantParts(t, string(s.Must(world.AdminID, "GET /notes/1", "").Bytes), `"text":"`+want+`"`, `"state":"approved"`)
+		world.WantParts(t, string(s.Must(world.AdminID, "GET /notes/1", "").Bytes), `"text":"`+want+`"`,
+			`"state":"approved"`)
 	}
 }
 
@@ -89,7 +91,8 @@ func TestUndoOfAPartialApprovalRequestsNoDayTwice(t *testing.T) {
 	const day = "/people/3/days/" + dec1
 	world.WantAbsent(t, s.Page(world.TeacherID, day), "/undo")
 	s.Press(world.TeacherID, day, "requested")
-	world.WantParts(t, string(s.Must(world.AdminID, "GET /notes/1", "").Bytes), `"first":"`+dec1+`"`, `"state":"requested"`)
+	world.WantParts(t, string(s.Must(world.AdminID, "GET /notes/1", "").Bytes), `"first":"`+dec1+`"`,
+		`"state":"requested"`)
 	s.WantCount("notes?date="+nov30, 1)
 }
 
@@ -147,7 +150,8 @@ func TestStandInDecidesTheDaysOfHerDuty(t *testing.T) {
 
 		s.WantWords(world.TheSubstitute, "/", "12 Jan 2027: waiting for the homeroom teacher",
 			"15 Jan 2027: waiting for the homeroom teacher", "Approve 13 Jan 2027 – 14 Jan 2027")
-		s.Form(world.TheSubstitute, "/notes/1", "seq=999&state=approved&first="+world.Jan12+"&last="+world.Jan14, http.StatusForbidden)
+		s.Form(world.TheSubstitute, "/notes/1", "seq=999&state=approved&first="+world.Jan12+"&last="+world.Jan14,
+			http.StatusForbidden)
 		s.Press(world.TheSubstitute, "/", "approved")
 		s.WantDayMarks(world.AniID, world.Jan13, "sick")
 		s.WantWords(world.TheSubstitute, "/", "Undo", "!Approve")

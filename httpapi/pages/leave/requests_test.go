@@ -15,7 +15,8 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	s := world.NewStaff(t)
 	world.WantParts(t, s.RequestLeave(world.SariID, "kind=annual_leave&first=2026-12-01&last=2026-12-02&text=Umrah"),
 		"a vice-principal will decide.", "Annual leave waiting for the principal")
-	world.WantParts(t, s.RequestLeave(world.WatiID, "kind=official_travel&first="+world.Tuesday), "a vice-principal will decide.")
+	world.WantParts(t, s.RequestLeave(world.WatiID, "kind=official_travel&first="+world.Tuesday),
+		"a vice-principal will decide.")
 	world.WantParts(t, s.RequestLeave(world.PrincipalID, "code=sick&first="+world.Monday), "An admin will decide.")
 	world.WantParts(t, s.RequestLeave(world.AniID, "code=sick&first="+world.Monday), "Sent to the homeroom teacher.")
 	s.Form(world.AniID, "/history", world.OtherDates+"kind=annual_leave&first="+world.Monday, http.StatusForbidden)
@@ -89,7 +90,8 @@ func TestPrincipalOnlyDecidesAndOnlyForOtherStaff(t *testing.T) {
 		t.Errorf("in a closed month: %s", r.Bytes)
 	}
 	s.WantRequests(world.PrincipalID, "/dashboard")
-	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/reviews")), "Reason for revising the closed month Approve Refuse")
+	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/reviews")),
+		"Reason for revising the closed month Approve Refuse")
 	world.WantParts(t, world.WordsOf(s.Page(world.SariID, "/history")), "Sick leave waiting for an admin")
 }
 
@@ -100,8 +102,9 @@ func TestRequestThatBeginsInTheLastNightOfAClosedMonthAwaitsAnAdministrator(t *t
 	s.Must(world.AdminID, "POST /schedules", `{"name":"Malam","since":"2026-11-23","week":`+week+`}`)
 	s.Must(world.AdminID, "POST /assignments", `{"to":"group","group_id":3,"schedule_id":2,"since":"2026-11-30"}`)
 	s.SetClock("2026-12-01", "12:00")
-	s.Must(world.SariID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"code":"sick","state":"requested","continuous":true,`+
-		`"first":"2026-12-01","from":"03:00","last":"2026-12-02","until":"02:00"}`, world.SariID))
+	s.Must(world.SariID, "POST /notes",
+		fmt.Sprintf(`{"user_id":%d,"code":"sick","state":"requested","continuous":true,`+
+			`"first":"2026-12-01","from":"03:00","last":"2026-12-02","until":"02:00"}`, world.SariID))
 	s.Must(world.AdminID, "POST /closings", `{"group_id":3,"month":"2026-11"}`)
 	world.WantParts(t, world.WordsOf(s.Page(world.SariID, "/history")), "waiting for an admin")
 }
@@ -114,5 +117,6 @@ func TestAnswerNamesWhoDecidesInASchoolWithoutAPrincipal(t *testing.T) {
 	world.WantParts(t, s.RequestLeave(world.AdminID, sick), "no one else can approve it yet. Assign a principal")
 	s.Must(world.AdminID, fmt.Sprintf("POST /groups/%v/join", s.AddDepartment("TU", "1")),
 		`{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
-	world.WantParts(t, s.RequestLeave(world.AdminID, "code=sick&first="+world.Tuesday), "The head of your department will decide.")
+	world.WantParts(t, s.RequestLeave(world.AdminID, "code=sick&first="+world.Tuesday),
+		"The head of your department will decide.")
 }

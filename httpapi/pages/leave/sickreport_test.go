@@ -21,7 +21,9 @@ func TestStaffReportSickInTwoTaps(t *testing.T) {
 	for _, countsStaff := range []bool{true, false} {
 		s := world.NewRollMorning(t)
 		s.Node.SetUp(t, settings.StaffAttendance.Put(countsStaff))
-		for who, first := range map[int]string{world.TeacherID: "/", world.SariID: "/", world.PrincipalID: "/dashboard", world.AdminID: "/me"} {
+		for who, first := range map[int]string{
+			world.TeacherID: "/", world.SariID: "/", world.PrincipalID: "/dashboard", world.AdminID: "/me",
+		} {
 			world.WantParts(t, s.Page(who, first), `href="`+sickReport+`"`)
 			wantSickDay(s, who, world.Monday)
 			sent := s.Form(who, "/history", world.Tiles("sick", world.Monday), http.StatusSeeOther)

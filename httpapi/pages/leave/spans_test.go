@@ -15,12 +15,14 @@ func TestLeaveOverSeveralDaysMeansWhatItsFormSays(t *testing.T) {
 	s := world.NewSchool(t)
 	const day, days = "/people/%d/days/2026-11-16", "code=excused&first=2026-11-16&last=2026-11-18"
 	s.Must(world.DeviceID, "POST /checkins", world.Offline("in", "2026-11-18", "09:05"))
-	s.Form(world.TeacherID, fmt.Sprintf(day, world.AniID)+"/notes", world.OtherDates+days+"&from=11:00&until=09:00", http.StatusSeeOther)
+	s.Form(world.TeacherID, fmt.Sprintf(day, world.AniID)+"/notes", world.OtherDates+days+"&from=11:00&until=09:00",
+		http.StatusSeeOther)
 	s.WantCodes(world.AniID, "unknown excused present unknown")
 	s.WantWords(world.TeacherID, fmt.Sprintf(day, world.AniID), "16 Nov 2026, 11:00 – ", "18 Nov 2026, 09:00")
 
 	budi := fmt.Sprintf(day, world.BudiID)
-	s.Form(world.TeacherID, budi+"/notes", world.OtherDates+days+"&from=11:00&until=09:00&continuous=false", http.StatusBadRequest)
+	s.Form(world.TeacherID, budi+"/notes", world.OtherDates+days+"&from=11:00&until=09:00&continuous=false",
+		http.StatusBadRequest)
 	s.Form(world.TeacherID, budi+"/notes", world.OtherDates+days+"&from=11:00&continuous=false", http.StatusSeeOther)
 	s.Form(world.TeacherID, budi+"/notes/end", "form=end-2&id=2&seq=999&last=2026-11-19", http.StatusSeeOther)
 	s.WantCodes(world.BudiID, "unknown unknown unknown unknown")
@@ -97,7 +99,9 @@ func TestEachRequestIsShownToOneWhoMayDecideIt(t *testing.T) {
 		"across a change of class": {world.AniID, world.AdminID, func(s world.School) {
 			s.Must(world.AdminID, "POST /groups/promote", `{"from":1,"to":2,"on":"2026-11-25"}`)
 		}},
-		"too old for the teacher": {world.AniID, world.AdminID, func(s world.School) { s.SetClock("2026-12-02", "09:00") }},
+		"too old for the teacher": {
+			world.AniID, world.AdminID, func(s world.School) { s.SetClock("2026-12-02", "09:00") },
+		},
 		"without a class": {world.AniID, world.AdminID, func(s world.School) {
 			s.Node.SetUp(s.T, attendance.PutGroup{GroupID: 1, RemoveMembers: []uint64{world.AniID}})
 		}},
@@ -137,7 +141,9 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	s.SetClock(world.Monday, "09:00")
 
 	s.WantCodes(world.CitraID, "unknown unknown")
-	codes := map[int]string{world.TeacherID: world.Unknown, world.AniID: world.Unknown, world.CitraID: "no_school", dewiID: "no_school"}
+	codes := map[int]string{
+		world.TeacherID: world.Unknown, world.AniID: world.Unknown, world.CitraID: "no_school", dewiID: "no_school",
+	}
 	for user, want := range codes {
 		s.WantDayMarks(user, world.Monday, want)
 	}

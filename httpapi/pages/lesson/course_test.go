@@ -67,7 +67,8 @@ func TestUntouchedSubjectFollowsTheReplacedTeacher(t *testing.T) {
 	s := world.NewLessonSchool(t)
 	s.CheckInAt("09:00", world.BudiID, "in")
 	s.MustTeach(`"date":"2026-11-16","present":[3,4]`)
-	s.Must(world.OtherTeacherID, "POST /lessons", world.LessonBody(`"date":"2026-11-17","subject":"IPA","present":[3,4]`))
+	s.Must(world.OtherTeacherID, "POST /lessons",
+		world.LessonBody(`"date":"2026-11-17","subject":"IPA","present":[3,4]`))
 
 	own := s.OpenLesson(world.OtherTeacherID, form)
 	own.WantFields("subject=IPA")
@@ -75,7 +76,8 @@ func TestUntouchedSubjectFollowsTheReplacedTeacher(t *testing.T) {
 	world.WantParts(t, own.With("for_id=7").Back(http.StatusOK).Saved(), "Matematika · X-1", "The lesson is saved.")
 
 	s.Must(world.AdminID, "DELETE /lessons/3", "")
-	world.WantParts(t, s.OpenLesson(world.OtherTeacherID, form).With("for_id=7&subject=Literasi").Saved(), "Literasi · X-1")
+	world.WantParts(t, s.OpenLesson(world.OtherTeacherID, form).With("for_id=7&subject=Literasi").Saved(),
+		"Literasi · X-1")
 }
 
 func TestSubstituteEntersAnElectiveOnlyForItsTeacher(t *testing.T) {
@@ -128,7 +130,8 @@ func TestPupilsOfAFormFollowItsPeriodsAndTheReplacedTeacher(t *testing.T) {
 	s.MustTeach(`"date":"2026-11-16","present":[3]`)
 	s.MustTeach(`"date":"2026-11-16","from":"08:00","until":"08:45","first":2,"last":2,"present":[4]`)
 
-	moved := s.OpenLesson(world.SubjectTeacherID, world.NewMaths).With("first_period=2&last_period=").Back(http.StatusOK)
+	moved := s.OpenLesson(world.SubjectTeacherID, world.NewMaths).With("first_period=2&last_period=").
+		Back(http.StatusOK)
 	moved.WantFields("pick.3=on&why.4=not_part")
 	moved.Refilled().WantFields("pick.3=&why.3=not_part&why.4=absent")
 

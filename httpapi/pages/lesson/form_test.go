@@ -16,12 +16,15 @@ func TestTeachingIsOnTheFirstPageOnlyWhileLessonsAreOn(t *testing.T) {
 	s := world.NewLessonSchool(t)
 	s.Want(s.Teach(`"date":"2026-11-16","present":[3,4],"topic":"Pecahan"`), http.StatusCreated, "")
 	first := s.Page(world.SubjectTeacherID, "/")
-	world.WantParts(t, world.WordsOf(first), "Teaching Another day 3–4 Matematika · X-1 08:45 · not entered yet Another class")
+	world.WantParts(t, world.WordsOf(first),
+		"Teaching Another day 3–4 Matematika · X-1 08:45 · not entered yet Another class")
 	world.WantAbsent(t, first, `id="calm"`)
-	if _, below, _ := strings.Cut(s.Page(world.TeacherID, "/"), `id="class-1"`); !strings.Contains(below, `id="teaching"`) {
+	if _, below, _ := strings.Cut(s.Page(world.TeacherID, "/"), `id="class-1"`); !strings.Contains(below,
+		`id="teaching"`) {
 		t.Error("a homeroom teacher lacks her lessons below her class")
 	}
-	world.WantParts(t, s.Page(world.SubjectTeacherID, "/teaching"), "new?date=2026-11-23&amp;group_id=2", "?date=2026-11-16")
+	world.WantParts(t, s.Page(world.SubjectTeacherID, "/teaching"), "new?date=2026-11-23&amp;group_id=2",
+		"?date=2026-11-16")
 	world.WantParts(t, s.Page(world.SubjectTeacherID, "/teaching?date=2026-11-16"), `href="/lessons/1"`)
 	world.WantAbsent(t, s.Page(world.SubjectTeacherID, "/teaching?date=2026-11-15"), "/lessons/new")
 	s.Want(s.Get(world.SubjectTeacherID, "/lessons/new?group_id=1&date=2026-11-15"), http.StatusForbidden, "")
@@ -41,7 +44,8 @@ func TestLessonFormIsSavedOnceChangedAndDeleted(t *testing.T) {
 	s.Want(s.Teach(`"date":"2026-11-16","present":[3,4],"topic":"Pecahan"`), http.StatusCreated, "")
 	form := s.OpenLesson(world.SubjectTeacherID, world.NewMaths)
 	form.WantFields("first_period=3&last_period=4&subject=Matematika&topic=&lesson_from=&pick.3=on&pick.4=")
-	world.WantParts(t, world.WordsOf(form.Page), "Last time: Pecahan", "Ani S Sick I Excused B Skipped T Late Not in this lesson")
+	world.WantParts(t, world.WordsOf(form.Page), "Last time: Pecahan",
+		"Ani S Sick I Excused B Skipped T Late Not in this lesson")
 	world.WantAbsent(t, form.Page, "06:55", "as_roll", `<select id="teacher_id"`)
 
 	form = form.With("topic=Desimal").Answer(world.AniID, "absent").Answer(world.BudiID, "late")
@@ -193,7 +197,8 @@ func TestActivityAfterSchoolKeepsItsTicks(t *testing.T) {
 func TestReopenedLessonShowsItsWaitingReports(t *testing.T) {
 	t.Parallel()
 	s := world.NewLessonSchool(t)
-	s.OpenLesson(world.SubjectTeacherID, world.NewMaths).Answer(world.AniID, "sick").Answer(world.BudiID, "excused").Saved()
+	s.OpenLesson(world.SubjectTeacherID, world.NewMaths).Answer(world.AniID, "sick").Answer(world.BudiID, "excused").
+		Saved()
 
 	form := s.OpenLesson(world.SubjectTeacherID, "/lessons/1")
 	form.WantFields("pick.3=&why.3=sick&pick.4=&why.4=excused")
@@ -225,7 +230,8 @@ func TestLessonShowsAnotherWaitingRequestInsteadOfSkipped(t *testing.T) {
 func TestPupilWhomOnlyTheRollCallHasSeenSkips(t *testing.T) {
 	t.Parallel()
 	s := world.NewLessonSchool(t)
-	s.Must(world.TeacherID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","marks":[{"user_id":4,"code":"present"}]}`)
+	s.Must(world.TeacherID, "POST /roll-calls",
+		`{"group_id":1,"date":"2026-11-23","marks":[{"user_id":4,"code":"present"}]}`)
 	s.SetClock(world.Monday, "09:35")
 
 	form := s.OpenLesson(world.SubjectTeacherID, "/lessons/new?date=2026-11-23&first=4&group_id=1&subject=IPA")
@@ -265,7 +271,8 @@ func TestBellTimesArePlannedAndEdited(t *testing.T) {
 	page := s.Page(world.AdminID, path)
 	world.WantParts(t, page, "1 07:00-07:40\n2 07:40-08:20\n3 08:35-09:15</textarea>",
 		`name="bell_count" type="number" value="3"`, `name="break_0" type="number" value="15"`)
-	world.WantParts(t, world.WordsOf(page), "Tuesday no lessons", "Friday 1 period · 07:30–08:00", "special hours 1 period")
+	world.WantParts(t, world.WordsOf(page), "Tuesday no lessons", "Friday 1 period · 07:30–08:00",
+		"special hours 1 period")
 
 	for body, want := range map[string]string{
 		plan:                                   "week",
@@ -286,5 +293,6 @@ func TestBellTimesArePlannedAndEdited(t *testing.T) {
 
 	typed := url.QueryEscape("0. 6.30 – 7.00\r\n\r\n1 07:00 07:45")
 	s.Form(world.AdminID, path+"/periods", "periods.1="+typed, http.StatusSeeOther)
-	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, path)), "Monday no lessons", "Tuesday 2 periods · 06:30–07:45")
+	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, path)), "Monday no lessons",
+		"Tuesday 2 periods · 06:30–07:45")
 }

@@ -251,6 +251,7 @@ func TestWithoutBellTimesATeacherReachesNoOtherGroup(t *testing.T) {
 	c := newClub(t)
 	activity := `{"group_id":%d,"date":"2026-11-23","from":"09:00","until":"10:00","subject":"Doa","present":[3]}`
 	c.Want(c.Send(coachID, "POST /lessons", fmt.Sprintf(activity, 1)), http.StatusConflict, "lessons_off")
-	c.Want(c.Send(world.OtherTeacherID, "POST /lessons", fmt.Sprintf(activity, c.id)), http.StatusConflict, "lessons_off")
+	c.Want(c.Send(world.OtherTeacherID, "POST /lessons", fmt.Sprintf(activity, c.id)), http.StatusConflict,
+		"lessons_off")
 	c.Must(coachID, "POST /lessons", fmt.Sprintf(activity, c.id))
 }

@@ -42,7 +42,8 @@ func TestHeaderOffersTheCheckInUntilTheTeacherHasCome(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	s.SetClock(world.Tuesday, "06:40")
-	s.WantWords(world.TeacherID, "/", "Good morning, Guru", "I'm here", "!"+texttest.Phrase(t, "agenda.came", "You arrived"))
+	s.WantWords(world.TeacherID, "/", "Good morning, Guru", "I'm here",
+		"!"+texttest.Phrase(t, "agenda.came", "You arrived"))
 
 	s.Must(world.TeacherID, "POST /checkins", `{"type":"in"}`)
 	s.WantWords(world.TeacherID, "/agenda/own", "You arrived at 06:40", "!"+texttest.English(t, "tap.in"),

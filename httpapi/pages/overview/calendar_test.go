@@ -25,8 +25,9 @@ func wantOnFirstPages(s world.School, mother world.Parent, words ...string) {
 func TestEachFirstPageNamesSpecialHoursAndADayOff(t *testing.T) {
 	t.Parallel()
 	s, mother := world.NewFamily(t)
-	s.Must(world.AdminID, "POST /special-days", `{"name":"Ramadan","first":"2026-11-23","last":"2026-12-23","kind":"hours",`+
-		`"keep_days_off":true,"sessions":[{"start":"08:00","end":"12:00"}]}`)
+	s.Must(world.AdminID, "POST /special-days",
+		`{"name":"Ramadan","first":"2026-11-23","last":"2026-12-23","kind":"hours",`+
+			`"keep_days_off":true,"sessions":[{"start":"08:00","end":"12:00"}]}`)
 	wantOnFirstPages(s, mother, "Ramadan · starts 08:00, ends 12:00")
 
 	s.CheckInAt("09:05", world.BudiID, "in")
@@ -40,7 +41,8 @@ func TestEachFirstPageNamesSpecialHoursAndADayOff(t *testing.T) {
 func TestDayOffOfOneClassIsNamedOnlyWhereItApplies(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
-	s.Must(world.AdminID, "POST /special-days", fmt.Sprintf(`{"name":"Wisata","first":%q,"kind":"off","groups":[1]}`, world.Monday))
+	s.Must(world.AdminID, "POST /special-days",
+		fmt.Sprintf(`{"name":"Wisata","first":%q,"kind":"off","groups":[1]}`, world.Monday))
 	today := texttest.English(t, "dayoff.today")
 	s.WantWords(world.AniID, "/", today+" Wisata")
 	s.WantWords(world.CitraID, "/", "!Wisata")
@@ -74,11 +76,13 @@ func TestPrincipalAndFrontDeskCloseTheSchoolForTodayOnly(t *testing.T) {
 		}
 		unnamed := s.Form(world.TeacherID, "/desk/hours/close", "closure=&date="+world.Monday, http.StatusBadRequest)
 		world.WantParts(t, string(unnamed.Bytes), `id="wrong-closure"`, `value="14:15"`)
-		forOneClass := fmt.Sprintf(`{"name":"A","first":%q,"kind":"off","keep_days_off":true,"groups":[1]}`, world.Monday)
+		forOneClass := fmt.Sprintf(`{"name":"A","first":%q,"kind":"off","keep_days_off":true,"groups":[1]}`,
+			world.Monday)
 		s.Want(s.Send(world.TeacherID, "POST /special-days", forOneClass), http.StatusForbidden, "")
 
 		for range 2 {
-			saved := s.Submit(world.TeacherID, "/desk/hours/close", closure+world.Monday+"&return=/dashboard", http.StatusSeeOther)
+			saved := s.Submit(world.TeacherID, "/desk/hours/close", closure+world.Monday+"&return=/dashboard",
+				http.StatusSeeOther)
 			world.WantParts(t, s.MessageAfter(world.TeacherID, saved), "Banjir · No school · Monday, 23 November 2026")
 		}
 		s.WantEntries("[Banjir]")
@@ -88,7 +92,8 @@ func TestPrincipalAndFrontDeskCloseTheSchoolForTodayOnly(t *testing.T) {
 		s.Press(world.TeacherID, page, "1")
 		s.WantAni(world.Monday, "not_yet")
 
-		s.Must(world.AdminID, "POST /special-days", fmt.Sprintf(`{"name":"Nyepi","first":%q,"kind":"off"}`, world.Monday))
+		s.Must(world.AdminID, "POST /special-days",
+			fmt.Sprintf(`{"name":"Nyepi","first":%q,"kind":"off"}`, world.Monday))
 		s.Form(world.TeacherID, "/desk/hours/delete", "delete=2", http.StatusForbidden)
 	}
 }
@@ -98,7 +103,8 @@ func TestClosureNamesTheGroupsThatKeepTheirHours(t *testing.T) {
 	s := world.NewSchool(t)
 	s.AssignDuty("principal")
 	s.Must(world.AdminID, "POST /special-days", fmt.Sprintf(
-		`{"name":"Ujian","first":%q,"kind":"hours","groups":[1],"sessions":[{"start":"07:30","end":"11:00"}]}`, world.Monday))
+		`{"name":"Ujian","first":%q,"kind":"hours","groups":[1],"sessions":[{"start":"07:30","end":"11:00"}]}`,
+		world.Monday))
 	s.WantWords(world.TeacherID, "/desk/hours", "Today still counts for X-1")
 
 	closure := "closure=Banjir&return=/dashboard&date=" + world.Monday

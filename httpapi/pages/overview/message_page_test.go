@@ -67,7 +67,8 @@ func TestMessageOfAClassFollowsTheMorning(t *testing.T) {
 	s.Must(world.BudiID, "POST /notes", `{"code":"sick","text":"Tifus","first":"`+world.Monday+`"}`)
 	wantMessage(s, world.TeacherID, classMessage, title, "1 of 2 pupils present", "Leave not decided 1")
 	s.Must(world.TeacherID, "PATCH /notes/1", `{"state":"approved"}`)
-	wantMessage(s, world.TeacherID, classMessage+"/sheet"+withNames, title, "1 of 2 pupils present", "Sick 1", "Sick: Budi")
+	wantMessage(s, world.TeacherID, classMessage+"/sheet"+withNames, title, "1 of 2 pupils present", "Sick 1",
+		"Sick: Budi")
 
 	s.CheckInAt("07:40", world.CitraID, "in")
 	wantMessage(s, world.AdminID, "/groups/2/share"+withNames, "Attendance X-2 · Monday, 23 November",
@@ -78,7 +79,8 @@ func TestMessageOfTheSchoolHasALineForEachVisibleClass(t *testing.T) {
 	t.Parallel()
 	s := world.NewRollMorning(t)
 	const title = "Attendance · Monday, 23 November"
-	wantMessage(s, world.PrincipalID, schoolMessage+withNames, title, "Not taken", "", "X-1: Not taken", "X-2: Not taken", "")
+	wantMessage(s, world.PrincipalID, schoolMessage+withNames, title, "Not taken", "", "X-1: Not taken",
+		"X-2: Not taken", "")
 	wantMessage(s, world.TeacherID, classMessage+withNames, "Attendance X-1 · Monday, 23 November", "Not taken")
 
 	s.OpenRoll(world.TeacherID, world.RollOfClass).All().Set(world.BudiID, "sick").Save()
@@ -89,7 +91,8 @@ func TestMessageOfTheSchoolHasALineForEachVisibleClass(t *testing.T) {
 	s.WantWords(world.PrincipalID, "/dashboard", "2 of 3 pupils are present.")
 	wantMessage(s, world.PrincipalID, schoolMessage+withNames, title, "2 of 3 pupils present", "Sick 1", "",
 		"X-1: Present 1/2, Sick 1", "- Sick: Budi", "X-2: Present 1/1", "")
-	wantMessage(s, world.TeacherID, schoolMessage, "Attendance X-1 · Monday, 23 November", "1 of 2 pupils present", "Sick 1",
+	wantMessage(s, world.TeacherID, schoolMessage, "Attendance X-1 · Monday, 23 November", "1 of 2 pupils present",
+		"Sick 1",
 		"", "X-1: Present 1/2, Sick 1", "")
 }
 
@@ -102,7 +105,8 @@ func TestMessageLeavesOutClassesThatStartLaterOrHaveNoSchool(t *testing.T) {
 	wantMessage(s, world.PrincipalID, schoolMessage, title, "2 of 2 pupils present", "Due later 1", "",
 		"X-1: Present 2/2", "X-2: Starts at 13:00", "")
 
-	s.Must(world.AdminID, "POST /special-days", fmt.Sprintf(`{"name":"Wisata","first":%q,"kind":"off","groups":[2]}`, world.Monday))
+	s.Must(world.AdminID, "POST /special-days",
+		fmt.Sprintf(`{"name":"Wisata","first":%q,"kind":"off","groups":[2]}`, world.Monday))
 	wantMessage(s, world.PrincipalID, schoolMessage, title, "2 of 2 pupils present", "",
 		"X-1: Present 2/2", "X-2: No school", "")
 	wantMessage(s, world.PrincipalID, "/groups/2/share", "No school X-2 · Monday, 23 November", "Wisata",
@@ -113,9 +117,11 @@ func TestMessageOfADayOffNamesItAndTheNextSchoolDay(t *testing.T) {
 	t.Parallel()
 	s := world.NewStaff(t)
 	s.CheckInAt("09:05", world.BudiID, "in")
-	s.Must(world.AdminID, "POST /special-days", fmt.Sprintf(`{"name":"Banjir & hujan","first":%q,"kind":"off"}`, world.Monday))
+	s.Must(world.AdminID, "POST /special-days",
+		fmt.Sprintf(`{"name":"Banjir & hujan","first":%q,"kind":"off"}`, world.Monday))
 	const resumes = "School resumes on Tuesday, 24 November, at 07:00"
-	wantMessage(s, world.TeacherID, classMessage+withNames, "No school X-1 · Monday, 23 November", "Banjir & hujan", resumes)
+	wantMessage(s, world.TeacherID, classMessage+withNames, "No school X-1 · Monday, 23 November", "Banjir & hujan",
+		resumes)
 	for _, who := range []int{world.AdminID, world.TonoID} {
 		wantMessage(s, who, schoolMessage, "No school · Monday, 23 November", "Banjir & hujan", resumes)
 	}

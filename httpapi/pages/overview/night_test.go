@@ -42,7 +42,8 @@ func TestPagesShowTheRunningNightBesideTheNewDay(t *testing.T) {
 	world.WantParts(t, s.Page(world.AniID, "/"), `data-first="out"`)
 
 	s.SetClock(world.Tuesday, "10:01")
-	world.WantAbsent(t, s.Page(world.TeacherID, "/groups/1"), "21:55", texttest.Phrase(t, "night.session", "Session of"))
+	world.WantAbsent(t, s.Page(world.TeacherID, "/groups/1"), "21:55",
+		texttest.Phrase(t, "night.session", "Session of"))
 }
 
 func TestNightOfTheLastDayTakesItsCheckOut(t *testing.T) {
@@ -55,12 +56,14 @@ func TestNightOfTheLastDayTakesItsCheckOut(t *testing.T) {
 	})
 	s.PairKiosk()
 	s.SetClock(world.Tuesday, "06:50") // By the school's hours, this would be an arrival.
-	world.WantParts(t, string(s.Do(world.KioskID, "POST", "/kiosk/cards", `{"card":"`+world.AniCard+`"}`).Bytes), `"out"`)
+	world.WantParts(t, string(s.Do(world.KioskID, "POST", "/kiosk/cards", `{"card":"`+world.AniCard+`"}`).Bytes),
+		`"out"`)
 	world.WantParts(t, string(s.Must(world.AdminID, "GET /days?user_id=3&date="+world.Monday, "").Bytes),
 		`"code":"present"`, `"left_at":"2026-11-23T23:50:00.000Z"`)
 
 	s.SetClock(world.Tuesday, "10:01")
-	world.WantParts(t, string(s.Send(world.DeviceID, "POST /checkins", `{"user_id":3,"type":"out"}`).Bytes), "inactive_user")
+	world.WantParts(t, string(s.Send(world.DeviceID, "POST /checkins", `{"user_id":3,"type":"out"}`).Bytes),
+		"inactive_user")
 }
 
 func TestCountersKeepThePeopleOfTheNight(t *testing.T) {
@@ -84,7 +87,8 @@ func TestCountersKeepThePeopleOfTheNight(t *testing.T) {
 func TestArrivalAfterMidnightIsLateForTheRunningNight(t *testing.T) {
 	t.Parallel()
 	s := world.NewNightSchool(t)
-	r := s.Do(world.BudiID, "POST", "/check-in", "type=in&key="+world.Key1, "Content-Type", world.FormMedia, "Accept-Language", "en")
+	r := s.Do(world.BudiID, "POST", "/check-in", "type=in&key="+world.Key1, "Content-Type", world.FormMedia,
+		"Accept-Language", "en")
 	world.WantParts(t, world.WordsOf(string(r.Bytes)), "150 min late")
 	s.PairKiosk()
 	s.GiveCard(world.BudiID, world.AniCard)
@@ -187,7 +191,8 @@ func TestFrontDeskSetsTheHoursOfTheRunningNight(t *testing.T) {
 	s.CheckInAt("22:40", world.CitraID, "in")
 	s.Must(world.DeviceID, "POST /checkins", `{"card":"1000000003","type":"in"}`)
 	s.SetClock(world.Tuesday, "00:30")
-	world.WantParts(t, s.Page(world.TeacherID, "/desk"), `name="date" value="`+world.Monday, `value="06:00"`, "0003", `href="/desk"`)
+	world.WantParts(t, s.Page(world.TeacherID, "/desk"), `name="date" value="`+world.Monday, `value="06:00"`, "0003",
+		`href="/desk"`)
 	const flood = "name=Banjir&session=1&start=23:00&tolerance=10&absent_from=01:00&end=06:00&date="
 	s.Form(world.TeacherID, "/desk/hours", flood+world.Monday, http.StatusSeeOther)
 	s.WantNights(world.CitraID, "present, not_yet")
@@ -204,7 +209,8 @@ func TestHoursEndOnTheNextMorning(t *testing.T) {
 	const night = `[{"start":"22:00","absent_from":"00:30","end":"06:00"}]`
 	s.Must(world.AdminID, "POST /schedules", `{"name":"Malam",`+world.WeekFrom(world.Monday, night)+`}`)
 	wantStored("/schedules/2")
-	s.Must(world.AdminID, "POST /special-days", `{"name":"Malam","first":"2026-11-27","kind":"hours","sessions":`+night+`}`)
+	s.Must(world.AdminID, "POST /special-days",
+		`{"name":"Malam","first":"2026-11-27","kind":"hours","sessions":`+night+`}`)
 	wantStored("/special-days/1")
 
 	const typed = "start=22.00&tolerance=10&absent_from=0.30&"
@@ -213,10 +219,12 @@ func TestHoursEndOnTheNextMorning(t *testing.T) {
 	page := s.Page(world.AdminID, "/admin/schedule")
 	world.WantParts(t, page, `value="00:30"`, `value="06:00"`)
 	world.WantAbsent(t, page, texttest.Phrase(t, "schedule.simplifies", "more details"))
-	s.Form(world.AdminID, "/desk/hours", typed+"end=06:00&name=Banjir&session=1&date="+world.Monday, http.StatusSeeOther)
+	s.Form(world.AdminID, "/desk/hours", typed+"end=06:00&name=Banjir&session=1&date="+world.Monday,
+		http.StatusSeeOther)
 	wantStored("/special-days/2")
 
-	s.Form(world.AdminID, "/admin/schedule", "start=07:00&tolerance=10&absent_from=08:00&pick.0=on&end.0=02:15&since="+world.Monday,
+	s.Form(world.AdminID, "/admin/schedule",
+		"start=07:00&tolerance=10&absent_from=08:00&pick.0=on&end.0=02:15&since="+world.Monday,
 		http.StatusBadRequest)
 }
 

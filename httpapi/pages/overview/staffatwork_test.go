@@ -28,9 +28,13 @@ func TestRollCallIsEvidenceOfItsTeachersAttendance(t *testing.T) {
 		"from outside":     {fromHome, unknown},
 		"hosted":           {func(s world.School) { take(world.School{World: s.Hosted(world.Smp1)}) }, unknown},
 		"outside, then in": {func(s world.School) { fromHome(s); take(s) }, started},
-		"ill in bed":       {func(s world.School) { s.Must(world.AdminID, "POST /notes", sick); fromHome(s) }, "S||||||Sick"},
-		"an earlier day":   {func(s world.School) { s.OpenRoll(world.SariID, world.RollOfFriday).All().Save() }, absent},
-		"by a colleague":   {func(s world.School) { s.OpenRoll(world.TeacherID, world.RollOfClass).All().Save() }, absent},
+		"ill in bed": {
+			func(s world.School) { s.Must(world.AdminID, "POST /notes", sick); fromHome(s) }, "S||||||Sick",
+		},
+		"an earlier day": {func(s world.School) { s.OpenRoll(world.SariID, world.RollOfFriday).All().Save() }, absent},
+		"by a colleague": {
+			func(s world.School) { s.OpenRoll(world.TeacherID, world.RollOfClass).All().Save() }, absent,
+		},
 		"missed by the head": {func(s world.School) {
 			fromHome(s)
 			s.Must(world.AdminID, "POST /roll-calls",
@@ -94,7 +98,8 @@ func TestLateLessonLeavesItsTeacherNoAbsence(t *testing.T) {
 	t.Parallel()
 	for _, day := range []string{world.Tuesday, "2026-11-27"} {
 		s := newLessonStaff(t)
-		late, repair := s.OpenLesson(world.SubjectTeacherID, world.NewMaths), s.OpenLesson(world.OtherTeacherID, world.NewMaths)
+		late := s.OpenLesson(world.SubjectTeacherID, world.NewMaths)
+		repair := s.OpenLesson(world.OtherTeacherID, world.NewMaths)
 		world.WantParts(t, late.Page, `name="taken_at"`)
 		late.RollForm = late.TakenAt("09:00")
 
@@ -157,8 +162,10 @@ func TestCheckInWithEvidenceOpensItsPage(t *testing.T) {
 	t.Parallel()
 	const link = `<a class="button" href="/check-in">`
 	for name, ask := range map[string]func(world.School){
-		"gate code": func(s world.School) { s.Must(world.AdminID, "POST /tokens", `{"name":"Gerbang","scope":"gate"}`) },
-		"place":     func(s world.School) { s.Must(world.AdminID, "POST /places", world.Campus) },
+		"gate code": func(s world.School) {
+			s.Must(world.AdminID, "POST /tokens", `{"name":"Gerbang","scope":"gate"}`)
+		},
+		"place": func(s world.School) { s.Must(world.AdminID, "POST /places", world.Campus) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := world.NewHomeroom(t)
@@ -194,7 +201,8 @@ func TestSchoolWithoutStaffAttendanceCountsNoTeacher(t *testing.T) {
 		path, text string
 	}
 	asks := []ask{
-		{world.SariID, "/agenda/own", "/check-in"}, {world.SariID, "/me", "/check-in"}, {world.SariID, "/me", "/timesheets"},
+		{world.SariID, "/agenda/own", "/check-in"}, {world.SariID, "/me", "/check-in"},
+		{world.SariID, "/me", "/timesheets"},
 		{world.TonoID, "/", "/timesheets"}, {world.TeacherID, "/", `id="class-3"`},
 		{world.PrincipalID, "/dashboard", "/check-in"}, {world.PrincipalID, "/dashboard", "/timesheets"},
 		{world.PrincipalID, "/dashboard", `id="group-3"`}, {world.PrincipalID, "/me", "/timesheets"},
@@ -209,7 +217,8 @@ func TestSchoolWithoutStaffAttendanceCountsNoTeacher(t *testing.T) {
 		world.WantAbsent(t, s.Page(a.who, a.path), a.text)
 	}
 	world.WantAbsent(t, string(s.Must(world.AdminID, "GET /days?group_id=3&date="+world.Tuesday, "").Bytes), `"code"`)
-	s.WantWords(world.AdminID, "/timesheets?user_id=7&from="+world.Tuesday+"&to="+world.Tuesday, "staff attendance is switched off",
+	s.WantWords(world.AdminID, "/timesheets?user_id=7&from="+world.Tuesday+"&to="+world.Tuesday,
+		"staff attendance is switched off",
 		"!"+texttest.Phrase(t, "timesheets.no_group", "Not in any department"))
 
 	s.Form(world.SariID, "/history", world.OtherDates+"code=sick&first="+world.Tuesday, http.StatusSeeOther)

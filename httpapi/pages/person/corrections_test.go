@@ -56,7 +56,8 @@ func TestScenariosOfCorrections(t *testing.T) {
 	is := func(want string) world.Step { return world.Expect(world.Monday, want) }
 	repeat := func(clock string) world.Step {
 		return func(s world.School) {
-			s.Want(s.Send(world.DeviceID, "POST /checkins", world.Offline("in", world.Monday, clock)), http.StatusConflict, "")
+			s.Want(s.Send(world.DeviceID, "POST /checkins", world.Offline("in", world.Monday, clock)),
+				http.StatusConflict, "")
 		}
 	}
 	const box0650, box0900 = "pick.in.1795391400000", "pick.in.1795399200000"
@@ -103,12 +104,14 @@ func TestScenariosOfCorrections(t *testing.T) {
 			repeat("07:05"), is("present corrected"),
 		},
 		"none discards the last departure": {
-			in("06:50"), world.Gate("out", world.Monday, "09:00"), world.Correct(`"out":"none"`), is("present corrected"),
+			in("06:50"), world.Gate("out", world.Monday, "09:00"), world.Correct(`"out":"none"`),
+			is("present corrected"),
 			world.Gate("out", world.Monday, "14:00"), is("present -15 left_early corrected"),
 		},
 		"none leaves the other session of a stay alone": {
 			world.HoursOn(world.Monday, world.SplitDay), in("06:55"), world.Gate("out", world.Monday, "17:05"),
-			world.Correct(`"session":2,"in":"none"`), is("present/absent corrected"), world.Enter("DELETE /corrections/1", ""),
+			world.Correct(`"session":2,"in":"none"`), is("present/absent corrected"),
+			world.Enter("DELETE /corrections/1", ""),
 			world.Correct(`"session":1,"out":"none"`), is("present corrected/present"),
 		},
 		"a key protects the boxes": {
@@ -181,7 +184,8 @@ func TestCorrectedArrivalInTheFutureIsRefused(t *testing.T) {
 	// A departure may be entered ahead.
 	s.Must(world.TeacherID, "POST /corrections", ani+`"date":"2026-11-23","in":"07:10","out":"12:00"}`)
 	s.Want(s.Send(world.TeacherID, "PATCH /corrections/1", `{"in":"09:30"}`), http.StatusBadRequest, "invalid_body")
-	s.Want(s.Send(world.AdminID, "PATCH /corrections/1", `{"date":"2026-11-24"}`), http.StatusBadRequest, "invalid_body")
+	s.Want(s.Send(world.AdminID, "PATCH /corrections/1", `{"date":"2026-11-24"}`), http.StatusBadRequest,
+		"invalid_body")
 }
 
 func TestOnlyAnAdministratorUndoesACorrectionInAClosedMonth(t *testing.T) {
@@ -218,7 +222,8 @@ func TestEvacuationListNamesThoseWhoMayHaveLeft(t *testing.T) {
 	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/desk/inside")),
 		"Nobody is recorded as at school", "May still be at school (1)", "Ani")
 	world.Correct(`"out":"09:00"`)(s)
-	world.WantAbsent(t, s.Page(world.AdminID, "/desk/inside"), "Ani", texttest.Phrase(t, "inside.unsure", "May still be"))
+	world.WantAbsent(t, s.Page(world.AdminID, "/desk/inside"), "Ani",
+		texttest.Phrase(t, "inside.unsure", "May still be"))
 }
 
 func TestOnlyALaterNoteReplacesACorrectedAbsence(t *testing.T) {

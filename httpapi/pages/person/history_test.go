@@ -16,7 +16,8 @@ func TestDayListsWhatHappenedWithTimeAndAuthor(t *testing.T) {
 	s.AssignDuty("front_desk")
 	s.CheckInAt("14:20", world.AniID, "out")
 	s.SetClock(world.Tuesday, "09:00")
-	s.Must(world.AdminID, "POST /corrections", `{"user_id":3,"date":"2026-11-23","out":"12:00","reason":"Left at noon"}`)
+	s.Must(world.AdminID, "POST /corrections",
+		`{"user_id":3,"date":"2026-11-23","out":"12:00","reason":"Left at noon"}`)
 
 	s.WantHappenings(world.TeacherID, world.AnisMonday,
 		"07:19 Missed at the roll call Guru, front desk · X-1",
@@ -84,7 +85,8 @@ func TestFamilyReadsNoAuthorsOrCorrectionsOfADay(t *testing.T) {
 	s.Want(s.Get(world.AniID, world.AnisMonday), http.StatusForbidden, "")
 	day, _ := world.GetPage(s.World, mother.Client, world.AnisMonday)
 	for _, page := range []string{
-		s.Page(world.AniID, "/"), s.Page(world.AniID, "/history"), mother.Open(world.AnisPage, http.StatusOK), string(day.Bytes),
+		s.Page(world.AniID, "/"), s.Page(world.AniID, "/history"), mother.Open(world.AnisPage, http.StatusOK),
+		string(day.Bytes),
 	} {
 		world.WantAbsent(t, page, "The bus was late", "/undo/", texttest.English(t, "happened.heading"),
 			texttest.English(t, "happened.roll.absent"), texttest.English(t, "happened.by_hand"))
@@ -125,8 +127,10 @@ func TestCorrectionFormShowsTheCodesFirst(t *testing.T) {
 func TestGroupLeaveListsEarlierAndComingEntries(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
-	s.Must(world.AdminID, "POST /note-batches", `{"user_ids":[3,4],"first":"2026-11-20","code":"on_duty","text":"museum"}`)
-	s.Must(world.AdminID, "POST /note-batches", `{"user_ids":[3,5],"first":"2026-12-02","code":"on_duty","text":"camp"}`)
+	s.Must(world.AdminID, "POST /note-batches",
+		`{"user_ids":[3,4],"first":"2026-11-20","code":"on_duty","text":"museum"}`)
+	s.Must(world.AdminID, "POST /note-batches",
+		`{"user_ids":[3,5],"first":"2026-12-02","code":"on_duty","text":"camp"}`)
 	s.Must(world.AdminID, "POST /note-batches", `{"user_ids":[5],"first":"2026-11-25","code":"excused","text":"chess"}`)
 
 	world.WantOrder(t, "the list", world.WordsOf(s.Page(world.AdminID, "/note-batches")),

@@ -95,12 +95,15 @@ func TestSemesterOfAPersonIncludesEarlierTotalsAndOnlyVisibleDays(t *testing.T) 
 	s := world.NewSchool(t)
 	const day = "/people/3/days/" + world.Monday
 	s.Must(world.TeacherID, "POST /earlier-totals", `{"user_id":3,"last":"2026-10-31","sick":7}`)
-	s.Form(world.TeacherID, day+"/notes", world.OtherDates+"code=sick&first="+world.Monday+"&last="+world.Tuesday, http.StatusSeeOther)
-	s.WantWords(world.TeacherID, day, "This semester 8 sick", "!"+texttest.Phrase(t, "day.semester.extract", "Only the days"))
+	s.Form(world.TeacherID, day+"/notes", world.OtherDates+"code=sick&first="+world.Monday+"&last="+world.Tuesday,
+		http.StatusSeeOther)
+	s.WantWords(world.TeacherID, day, "This semester 8 sick",
+		"!"+texttest.Phrase(t, "day.semester.extract", "Only the days"))
 
 	s.Form(world.AdminID, "/admin/people/3/class", "class=2&on="+world.Tuesday, http.StatusSeeOther)
 	s.SetClock(world.Tuesday, "15:00")
-	s.WantWords(world.AdminID, day, "This semester 9 sick", "!"+texttest.Phrase(t, "day.semester.extract", "Only the days"))
+	s.WantWords(world.AdminID, day, "This semester 9 sick",
+		"!"+texttest.Phrase(t, "day.semester.extract", "Only the days"))
 	s.WantWords(world.TeacherID, day, "This semester 8 sick", "Only the days that you may see")
 }
 

@@ -36,7 +36,8 @@ func TestEveryFormOfAReportCardMarksAPupilWhoMovedOrLeft(t *testing.T) {
 			t.Errorf("%s: the CSV file has %q", days, ani)
 		}
 	}
-	s.WantWords(world.AdminID, "/recap/summary?month=2026-11", "1 X-1 2 ", "2 X-2 2 ", "Total 3 ", "counts once in the total")
+	s.WantWords(world.AdminID, "/recap/summary?month=2026-11", "1 X-1 2 ", "2 X-2 2 ", "Total 3 ",
+		"counts once in the total")
 }
 
 func TestWorkbookTellsNamesakesApartLikeTheScreen(t *testing.T) {
@@ -57,7 +58,9 @@ func newUntakenSchool(t *testing.T) world.School {
 	t.Helper()
 	s := world.NewSchool(t)
 	s.Node.SetUpAll(t, attendance.PutGroup{Name: "X-3", Kind: attendance.Class},
-		attendance.Join{GroupID: 3, Users: []uint64{world.AniID}, DayRange: world.FirstOfNovember.Onwards(), KeepsClasses: true})
+		attendance.Join{
+			GroupID: 3, Users: []uint64{world.AniID}, DayRange: world.FirstOfNovember.Onwards(), KeepsClasses: true,
+		})
 	s.Must(world.AdminID, "POST /notes", `{"user_id":3,"first":"2026-11-27","code":"sick"}`)
 	s.Must(world.AdminID, "POST /notes", `{"user_id":4,"first":"2026-11-27","code":"on_duty"}`)
 	s.SetClock("2026-12-01", "06:00")
@@ -102,7 +105,9 @@ func TestMonthOfAnEarlierReleaseKeepsItsFigures(t *testing.T) {
 // line returns the row of Ani, Budi or Citra as a revision stores it.
 func line(row world.SheetRow, t *testing.T) attendance.Line {
 	t.Helper()
-	line := attendance.Line{UserID: map[string]uint64{"Ani": world.AniID, "Budi": world.BudiID, "Citra": world.CitraID}[row.Name]}
+	line := attendance.Line{
+		UserID: map[string]uint64{"Ani": world.AniID, "Budi": world.BudiID, "Citra": world.CitraID}[row.Name],
+	}
 	for _, codes := range row.Days {
 		var dayCodes attendance.DayCodes
 		for dayCodes[0] = attendance.Present; dayCodes[0].String() != codes[0]; dayCodes[0]++ {
@@ -181,6 +186,7 @@ func TestNameOnAReportOpensADayInTheClass(t *testing.T) {
 	world.WantParts(t, s.Page(world.TeacherID, cardOfClass), "/people/3/days/2026-11-02")
 
 	// A pupil without any school day is opened on her first day in the class.
-	s.Must(world.AdminID, "POST /special-days", `{"name":"Libur","kind":"off","first":"2026-07-01","last":"2026-12-31"}`)
+	s.Must(world.AdminID, "POST /special-days",
+		`{"name":"Libur","kind":"off","first":"2026-07-01","last":"2026-12-31"}`)
 	world.WantParts(t, s.Page(world.AdminID, cardOfClass), "/people/3/days/2026-11-01")
 }

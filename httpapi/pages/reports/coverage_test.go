@@ -46,7 +46,8 @@ func TestNoteBeforeTheFirstCountedDaySaysThatItDoesNotCount(t *testing.T) {
 	s.Must(world.AdminID, "PATCH /settings", `{"counts_from":"2026-11-17"}`)
 	const marked = "days before 17 Nov 2026 are not counted"
 	save := func(day string) string {
-		r := s.Form(world.AdminID, "/people/3/days/"+day+"/notes", world.OtherDates+"code=sick&first="+day, http.StatusSeeOther)
+		r := s.Form(world.AdminID, "/people/3/days/"+day+"/notes", world.OtherDates+"code=sick&first="+day,
+			http.StatusSeeOther)
 		return r.Header.Get("Location")
 	}
 

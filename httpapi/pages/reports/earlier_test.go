@@ -24,9 +24,11 @@ func TestTeacherCopiesEarlierTotalsToTheReportCard(t *testing.T) {
 	s := world.NewSchool(t)
 	s.WantWords(world.TeacherID, cardOfClass, "Counted only from 1 Nov 2026", "Copy from the paper register")
 	s.WantWords(world.TeacherID, "/recap?view=totals&group_id=1", "!"+texttest.English(t, "earlier.copy"))
-	s.WantWords(world.TeacherID, earlierForm, "until 31 Oct 2026", "Ani", "Budi", "!"+texttest.English(t, "earlier.delete"))
+	s.WantWords(world.TeacherID, earlierForm, "until 31 Oct 2026", "Ani", "Budi",
+		"!"+texttest.English(t, "earlier.delete"))
 
-	refused := s.Form(world.TeacherID, earlierForm+"?lang=en", bothPupils+"sick.3=7&absent.4=200", http.StatusBadRequest)
+	refused := s.Form(world.TeacherID, earlierForm+"?lang=en", bothPupils+"sick.3=7&absent.4=200",
+		http.StatusBadRequest)
 	world.WantParts(t, string(refused.Bytes), `name="sick.3" value="7"`, `name="absent.4" value="200"`, `id="wrong-4"`)
 	s.WantCount("earlier-totals", 0)
 
@@ -35,17 +37,20 @@ func TestTeacherCopiesEarlierTotalsToTheReportCard(t *testing.T) {
 		"Includes totals from the paper register until 31 Oct 2026.", "7 sick", "2 absent",
 		"!"+texttest.Phrase(t, "coverage.since", "Counted only from"))
 	world.WantParts(t, s.Page(world.TeacherID, earlierForm), `name="sick.3" value="7"`, `name="shown.sick.3" value="7"`)
-	s.WantWords(world.AdminID, "/admin/audit", "Guru copied the earlier totals of 2 pupils", "7 sick, 0 excused, 0 absent")
+	s.WantWords(world.AdminID, "/admin/audit", "Guru copied the earlier totals of 2 pupils",
+		"7 sick, 0 excused, 0 absent")
 
 	s.Form(world.TeacherID, earlierForm+"/delete", "", http.StatusSeeOther)
-	s.WantWords(world.TeacherID, cardOfClass, "Counted only from 1 Nov 2026", "!"+texttest.English(t, "tallied.sick", 7))
+	s.WantWords(world.TeacherID, cardOfClass, "Counted only from 1 Nov 2026",
+		"!"+texttest.English(t, "tallied.sick", 7))
 	s.WantWords(world.AdminID, "/admin/audit", "Guru deleted the earlier totals of 2 pupils")
 }
 
 func TestReportCardAsksForTheTotalsOfAPupilWhoTransfersIn(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
-	world.WantParts(t, s.Page(world.TeacherID, earlierForm), `type="hidden" name="confirmed.3"`, `type="hidden" name="confirmed.4"`)
+	world.WantParts(t, s.Page(world.TeacherID, earlierForm), `type="hidden" name="confirmed.3"`,
+		`type="hidden" name="confirmed.4"`)
 	s.Form(world.TeacherID, earlierForm, firstForm, http.StatusSeeOther)
 	s.WantCount("earlier-totals", 2)
 	s.Must(world.AdminID, "POST /users", `{"name":"Dewi","role":"student","email":"dewi@sekolah.test"}`)
@@ -91,7 +96,8 @@ func TestEarlierTotalsAreNewFieldsAndColumns(t *testing.T) {
 		`"earlier_totals":[{"first":"2026-07-01","last":"2026-10-31","sick":7,"excused":0,"absent":2}],`+
 			`"covered_from":"2026-07-01"`,
 		`"earlier_totals":[],"covered_from":"2026-11-01"`)
-	world.WantParts(t, string(s.Must(world.AniID, "GET /earlier-totals?user_id=3&from=2026-07-01&to=2026-12-31", "").Bytes),
+	world.WantParts(t,
+		string(s.Must(world.AniID, "GET /earlier-totals?user_id=3&from=2026-07-01&to=2026-12-31", "").Bytes),
 		`"sick":7`)
 
 	added := []string{

@@ -82,5 +82,6 @@ func TestNumbersAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 	for _, user := range []int{10, 11} {
 		s.Must(world.AdminID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"first":"2026-11-23","code":"sick"}`, user))
 	}
-	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/dashboard")), "X-1 2/7 3 sick · 1 excused · 1 on school duty")
+	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/dashboard")),
+		"X-1 2/7 3 sick · 1 excused · 1 on school duty")
 }

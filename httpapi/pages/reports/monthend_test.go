@@ -64,7 +64,8 @@ func TestPrincipalSettlesClosesAndPrintsTheMonth(t *testing.T) {
 		}
 	}
 	s.Press(world.TeacherID, world.MonthEnd, "approved")
-	s.WantWords(world.TeacherID, world.MonthEnd, "Complete", "Close and print all", "!"+texttest.English(t, "monthend.open"))
+	s.WantWords(world.TeacherID, world.MonthEnd, "Complete", "Close and print all",
+		"!"+texttest.English(t, "monthend.open"))
 	s.WantWords(world.TeacherID, world.MonthEnd+"/sheets", "Some sheets are drafts",
 		"!"+texttest.Phrase(t, "sheet.revision", "Revision")+" 1")
 
@@ -72,7 +73,8 @@ func TestPrincipalSettlesClosesAndPrintsTheMonth(t *testing.T) {
 	world.WantParts(t, string(s.Form(world.TeacherID, world.MonthEnd, "", http.StatusConflict).Bytes), `name="anyway"`)
 	s.SetIncomplete(0)
 	for range 2 {
-		papers := s.Page(world.TeacherID, s.Form(world.TeacherID, world.MonthEnd, "", http.StatusSeeOther).Header.Get("Location"))
+		papers := s.Page(world.TeacherID,
+			s.Form(world.TeacherID, world.MonthEnd, "", http.StatusSeeOther).Header.Get("Location"))
 		world.WantParts(t, papers, "data-autoprint")
 		world.WantParts(t, world.WordsOf(papers), "Total 3 1 0 48 26 0 65")
 		world.WantAbsent(t, papers, texttest.Phrase(t, "sheet.draft", "raft"),
@@ -85,7 +87,8 @@ func TestPrincipalSettlesClosesAndPrintsTheMonth(t *testing.T) {
 		}
 	}
 	s.WantWords(world.TeacherID, "/dashboard", "!"+texttest.Phrase(t, "monthend.card", "is over"))
-	s.WantWords(world.TeacherID, world.MonthEnd, "The month is closed", "Print all", "!"+texttest.English(t, "monthend.close"))
+	s.WantWords(world.TeacherID, world.MonthEnd, "The month is closed", "Print all",
+		"!"+texttest.English(t, "monthend.close"))
 
 	book, err := excelize.OpenReader(bytes.NewReader(s.Get(world.TeacherID, world.MonthEnd+"/excel").Bytes))
 	if err != nil {
@@ -108,17 +111,21 @@ func TestMonthEndShowsAMonthThatIsPartlyClosedAndChanged(t *testing.T) {
 
 	s.Form(world.TeacherID, world.MonthEnd, "open=2&shown=9999", http.StatusSeeOther)
 	s.WantWords(world.TeacherID, world.MonthEnd+"/sheets", "Some sheets are drafts", "Draft: changed since revision 1")
-	s.WantWords(world.TeacherID, world.MonthEnd, "until an admin saves a new revision", "!"+texttest.English(t, "monthend.close"))
+	s.WantWords(world.TeacherID, world.MonthEnd, "until an admin saves a new revision",
+		"!"+texttest.English(t, "monthend.close"))
 
-	world.WantParts(t, string(s.Form(world.AdminID, world.MonthEnd, "", http.StatusBadRequest).Bytes), `id="wrong-reason"`)
+	world.WantParts(t, string(s.Form(world.AdminID, world.MonthEnd, "", http.StatusBadRequest).Bytes),
+		`id="wrong-reason"`)
 	s.Form(world.AdminID, world.MonthEnd, "reason=holiday", http.StatusSeeOther)
-	s.WantWords(world.TeacherID, world.MonthEnd+"/sheets", "Revision 2", "!"+texttest.Phrase(t, "monthend.drafts", "drafts"))
+	s.WantWords(world.TeacherID, world.MonthEnd+"/sheets", "Revision 2",
+		"!"+texttest.Phrase(t, "monthend.drafts", "drafts"))
 }
 
 func TestMonthEndFollowsTheSwitchesAndTheCalendar(t *testing.T) {
 	t.Parallel()
 	s := newMonthEnd(t)
-	s.WantWords(world.AdminID, "/month-end/2026-12", "after its last school day", "!"+texttest.English(t, "monthend.close"))
+	s.WantWords(world.AdminID, "/month-end/2026-12", "after its last school day",
+		"!"+texttest.English(t, "monthend.close"))
 	s.WantWords(world.AdminID, "/month-end/2026-10", "no school days to close")
 	s.Want(s.Get(world.AdminID, "/month-end/november"), http.StatusNotFound, "")
 
@@ -151,14 +158,16 @@ func TestMonthEndLeavesOutStaffWhoDidNotCountInThatMonth(t *testing.T) {
 	s := newMonthEnd(t)
 	s.Node.SetUp(t, settings.StaffAttendance.Put(false))
 	s.SetClock("2027-01-01", "07:10")
-	s.Token[world.AdminID] = world.SignToken(bytes.Repeat([]byte{7}, 32), world.AdminID, 0, 0, s.Clock.Now().AddDate(0, 0, 1))
+	s.Token[world.AdminID] = world.SignToken(bytes.Repeat([]byte{7}, 32), world.AdminID, 0, 0,
+		s.Clock.Now().AddDate(0, 0, 1))
 	s.WantWords(world.AdminID, "/month-end/2026-12/sheets", "X-1", "!Yusuf")
 }
 
 func TestMonthEndClosesNothingOverARequestThatItHasNotShown(t *testing.T) {
 	t.Parallel()
 	s := newMonthEnd(t)
-	shown := regexp.MustCompile(`name="shown" value="(\d+)"`).FindStringSubmatch(s.Page(world.AdminID, world.MonthEnd))[1]
+	shown := regexp.MustCompile(`name="shown" value="(\d+)"`).
+		FindStringSubmatch(s.Page(world.AdminID, world.MonthEnd))[1]
 	s.CallRolls(2, "2026-11-30", "2026-11-30")
 	s.Must(world.AdminID, "POST /notes", `{"user_id":5,"first":"2026-11-26","code":"sick","state":"requested"}`)
 

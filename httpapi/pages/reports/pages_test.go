@@ -80,7 +80,8 @@ func TestChartsShowAttendanceFromZeroToAll(t *testing.T) {
 	t.Parallel()
 	s := world.NewNovember(t)
 	for _, path := range []string{"/weeks?group_id=3", "/dashboard"} {
-		world.WantParts(t, world.Between(t, s.Page(world.AdminID, path), `<svg class="trend"`, "</svg>"), ">100%<", ">50%<", ">0%<")
+		world.WantParts(t, world.Between(t, s.Page(world.AdminID, path), `<svg class="trend"`, "</svg>"), ">100%<",
+			">50%<", ">0%<")
 	}
 
 	// The class has missed 23 of 756 days, and each week is drawn as high as its share.
@@ -105,7 +106,8 @@ func TestRecapHasTotalsAndRowsForAPhone(t *testing.T) {
 	s := world.NewNovember(t)
 	const path = "/recap?" + world.November
 	page := s.Page(world.TeacherID, path)
-	world.WantParts(t, world.WordsOf(world.Between(t, page, `id="digest">`, "</section>")), "97% attended 36 pupils · Draft")
+	world.WantParts(t, world.WordsOf(world.Between(t, page, `id="digest">`, "</section>")),
+		"97% attended 36 pupils · Draft")
 
 	rows := world.Between(t, page, `id="totals">`, "</section>")
 	world.WantParts(t, world.WordsOf(rows), "Siswa 02 76% attended 16 Present 5 Excused")
@@ -124,5 +126,6 @@ func TestStaffPageBeginsWithToday(t *testing.T) {
 	s := newSchoolOfAllCodes(t)
 	s.WantWords(world.AdminID, "/timesheets", "Today · 1 of 1 staff present Guru Late")
 	s.WantWords(world.AdminID, "/timesheets?month=2026-10", "!"+texttest.Phrase(t, "board.staff", "staff present"))
-	s.WantWords(world.TeacherID, "/timesheets", "!"+texttest.Phrase(t, "board.staff", "staff present"), "1 late", "T Mon 23")
+	s.WantWords(world.TeacherID, "/timesheets", "!"+texttest.Phrase(t, "board.staff", "staff present"), "1 late",
+		"T Mon 23")
 }

@@ -46,7 +46,8 @@ func TestSummaryHasOneRowForEachClass(t *testing.T) {
 	t.Parallel()
 	s := world.NewPapersSchool(t)
 	const dates = "?from=2026-07-01&to=2026-12-31"
-	world.WantParts(t, s.Page(world.AdminID, "/recap?view=totals"), "/recap/summary?from=2026-07-01", "/recap/absentees?date=")
+	world.WantParts(t, s.Page(world.AdminID, "/recap?view=totals"), "/recap/summary?from=2026-07-01",
+		"/recap/absentees?date=")
 
 	want := []string{"1 X-1 2 1 0 48 1 0", "2 X-2 1 0 1 23 0 0", "Total 3 1 1 71 1 0"}
 	s.WantWords(world.AdminID, "/recap/summary"+dates, append(want, "Semester 1, 2026/2027", "!Draft", "!Ani")...)
@@ -85,7 +86,8 @@ func TestNotesOfAClassAreForThoseWhoMayReadThem(t *testing.T) {
 	world.WantParts(t, s.Page(world.TeacherID, "/recap?month=2026-11&group_id=1"), "/recap/notes?")
 
 	words := workbookWords(s, world.TeacherID, path+"1")
-	world.WantParts(t, words, "Ani 2026-11-27 2026-11-27 Sick approved demam", "Budi 2026-11-26 2026-11-26 Excused awaiting")
+	world.WantParts(t, words, "Ani 2026-11-27 2026-11-27 Sick approved demam",
+		"Budi 2026-11-26 2026-11-26 Excused awaiting")
 	world.WantAbsent(t, words, "pernikahan")
 	s.Want(s.Get(world.TeacherID, path+"2"), http.StatusForbidden, "")
 	world.WantAbsent(t, workbookWords(s, world.AdminID, "/recap/notes?month=2026-12&group_id=1"), "demam")
@@ -96,7 +98,8 @@ func TestPupilSeesHerOwnSemester(t *testing.T) {
 	s := world.NewPapersSchool(t)
 	s.Token[world.AniID] = ""
 	s.WantWords(world.AniID, "/history", "This semester 1 sick 24 absent")
-	world.WantParts(t, s.Page(world.TeacherID, "/people/3/days/2026-12-01"), `href="/people/3/semester?date=2026-12-01"`)
+	world.WantParts(t, s.Page(world.TeacherID, "/people/3/days/2026-12-01"),
+		`href="/people/3/semester?date=2026-12-01"`)
 }
 
 func TestAdministratorLearnsWhyASignatureHasNoName(t *testing.T) {

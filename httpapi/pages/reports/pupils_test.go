@@ -76,7 +76,8 @@ func TestPupilsWhoWereLateThreeTimesArePrintedAlone(t *testing.T) {
 	const budi = "Budi X-1 3 0 0 0 0 100"
 	wantPupilRows(s, world.AdminID, path, budi)
 	s.WantWords(world.AdminID, path, "Late on at least 3 days: 1 All classes · November 2026")
-	world.WantParts(t, world.WordsOf(world.Between(t, s.Page(world.AdminID, path), `<p class="printed">`, "</p>")), "07:10 , 1 Dec 2026")
+	world.WantParts(t, world.WordsOf(world.Between(t, s.Page(world.AdminID, path), `<p class="printed">`, "</p>")),
+		"07:10 , 1 Dec 2026")
 
 	file := workbookWords(s, world.AdminID, addressBehind(s, world.AdminID, path, "Excel"))
 	world.WantParts(t, file, "Late on at least 3 days · All classes · November 2026", budi, "T late · S sick")
@@ -120,7 +121,8 @@ func TestOnlyKnownDaysMakeAPupilNeverMissing(t *testing.T) {
 	s := newSchoolWithLatecomers(t)
 	const november = "/at-risk?from=2026-11-01&to=2026-11-30"
 	s.WantWords(world.AdminID, november, "Need attention Never missing or late 1 All 3")
-	wantPupilRows(s, world.AdminID, addressBehind(s, world.AdminID, november, "Never missing"), "Citra X-2 0 0 0 0 0 100")
+	wantPupilRows(s, world.AdminID, addressBehind(s, world.AdminID, november, "Never missing"),
+		"Citra X-2 0 0 0 0 0 100")
 
 	// No day of December is known yet.
 	wantPupilRows(s, world.AdminID, "/at-risk?from=2026-12-01&never_missing=true")
@@ -146,12 +148,14 @@ func TestPaperTotalsCountTowardsTheLimits(t *testing.T) {
 	wantPupilRows(s, world.AdminID, "/at-risk?never_missing=true")
 	notes := []string{"Includes totals from the paper register until 31 Oct", "A marked number has reached"}
 	s.WantWords(world.AdminID, "/at-risk", notes...)
-	world.WantParts(t, workbookWords(s, world.AdminID, "/at-risk/excel?sort=name"), append(notes, "Citra X-2 0 0 0 5 0 100")...)
+	world.WantParts(t, workbookWords(s, world.AdminID, "/at-risk/excel?sort=name"),
+		append(notes, "Citra X-2 0 0 0 5 0 100")...)
 	s.WantWords(world.AdminID, "/dashboard", "1 pupil")
 	world.WantParts(t, string(s.Must(world.AdminID, "GET /at-risk", "").Bytes), `"reasons":["absent"]`,
 		`"absent":0,"unknown":0,"school_days":25,"percent":0,`, `"report_card":{"sick":0,"excused":0,"absent":5,`,
 		`"earlier_totals":[{"first":"2026-07-01","last":"2026-10-31",`)
-	s.WantWords(world.AdminID, "/people/5/summons", "from 1 July 2026", "Absent 5", "Absent on days in the paper register: 5")
+	s.WantWords(world.AdminID, "/people/5/summons", "from 1 July 2026", "Absent 5",
+		"Absent on days in the paper register: 5")
 
 	// The totals cannot be split, so a shorter period omits them, and says so.
 	wantPupilRows(s, world.AdminID, "/at-risk?from=2026-10-01&never_missing=true")
@@ -162,7 +166,8 @@ func TestWorkbookMarksTheSameNumbersAsTheTableOfPupils(t *testing.T) {
 	t.Parallel()
 	s := newSchoolWithLatecomers(t)
 	s.Must(world.AdminID, "PUT /at-risk/limits", strings.Replace(world.LowLimits, `"late_days":1`, `"late_days":3`, 1))
-	wantPupilRows(s, world.AdminID, "/at-risk?all=true&group_id=1", "Budi X-1 3* 0 0 0 0 100 Summons", "Ani X-1 2 0 0 0 0 100")
+	wantPupilRows(s, world.AdminID, "/at-risk?all=true&group_id=1", "Budi X-1 3* 0 0 0 0 100 Summons",
+		"Ani X-1 2 0 0 0 0 100")
 
 	book := s.Workbook(s.Get(world.AdminID, "/at-risk/excel?all=true&group_id=1").Bytes)
 	for days, want := range map[string]bool{"3": true, "2": false} {
@@ -190,7 +195,8 @@ func TestPupilsPageChartsTheWeeksWithTheLateDays(t *testing.T) {
 	correctInNovember(s, 4, 17, "absent")
 
 	chart := world.Between(t, s.Page(world.TeacherID, "/people/4/days/2026-12-01"), `<svg class="trend"`, "</svg>")
-	world.WantParts(t, chart, "2 Nov 2026: 100; 9 Nov 2026: 100; 16 Nov 2026: 83.3;", `height="33.3%"`, `height="16.6%"`)
+	world.WantParts(t, chart, "2 Nov 2026: 100; 9 Nov 2026: 100; 16 Nov 2026: 83.3;", `height="33.3%"`,
+		`height="16.6%"`)
 	if n := strings.Count(chart, `class="late"`); n != 2 {
 		t.Errorf("%d bars have late days, want 2", n)
 	}

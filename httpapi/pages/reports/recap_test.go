@@ -38,7 +38,8 @@ func TestScreenXLSXAndCSVAreEqualCellByCell(t *testing.T) {
 		if len(screen) != 38 || strings.Join(screen[2], "|") != second {
 			t.Fatalf("%s: screen has %q", view, screen)
 		}
-		lines, errCSV := csv.NewReader(bytes.NewReader(s.Must(world.TeacherID, "GET /recap?"+query, "", "Accept", web.MediaCSV).Bytes)).ReadAll()
+		lines, errCSV := csv.NewReader(bytes.NewReader(s.Must(world.TeacherID, "GET /recap?"+query, "", "Accept",
+			web.MediaCSV).Bytes)).ReadAll()
 		book := s.Workbook(s.Must(world.TeacherID, "GET /recap?"+query, "", "Accept", web.MediaXLSX).Bytes)
 		rows, err := book.GetRows("X-3")
 		if err != nil || errCSV != nil {
@@ -93,7 +94,8 @@ func TestRecapCountsHalfDaysAndNoFutureOnes(t *testing.T) {
 	s := world.NewSchool(t)
 	world.HoursOn("2026-11-20", world.SplitDay)(s)
 	s.CallRolls(1, "2026-11-02", "2026-11-21")
-	s.Must(world.AdminID, "POST /notes", `{"user_id":3,"first":"2026-11-20","last":"2026-11-25","session":1,"code":"sick"}`)
+	s.Must(world.AdminID, "POST /notes",
+		`{"user_id":3,"first":"2026-11-20","last":"2026-11-25","session":1,"code":"sick"}`)
 	ani := s.Sheets(world.AniID, "")
 	if len(ani) != 1 || len(ani[0].Rows) != 1 || ani[0].Totals["sick"] != 2.5 {
 		t.Fatalf("a pupil sees %+v", ani)
@@ -101,7 +103,8 @@ func TestRecapCountsHalfDaysAndNoFutureOnes(t *testing.T) {
 	if got := fmt.Sprint(ani[0].Rows[0].Days[19:24]); got != "[[sick absent] [sick] [no_school] [sick] [not_yet]]" {
 		t.Errorf("days %s", got)
 	}
-	world.WantParts(t, string(s.Must(world.TeacherID, "GET /recap?format=csv", "").Bytes), "No,NIS,NISN,Nama,L/P,1,", ",S/A,S,,S,–,", ",2.5,0,16.5,")
+	world.WantParts(t, string(s.Must(world.TeacherID, "GET /recap?format=csv", "").Bytes), "No,NIS,NISN,Nama,L/P,1,",
+		",S/A,S,,S,–,", ",2.5,0,16.5,")
 	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/recap?lang=id")), " 2,5 0 16,5 ")
 	s.Want(s.Send(world.AdminID, "POST /closings", `{"month":"2026-11"}`), http.StatusConflict, "not_now")
 }
@@ -138,10 +141,12 @@ func TestCorrectionAfterClosingMakesTheNextRevision(t *testing.T) {
 	if n := strings.Count(s.Page(world.TeacherID, "/recap?"+world.November), ` changed"`); n != 1 || second.Rows[2].Days[1][0] != "sick" {
 		t.Errorf("%d cells differ", n)
 	}
-	if diff := cmp.Diff(world.CellsOf(printed), world.CellsOf(s.Page(world.TeacherID, "/recap?revision=1&"+world.November))); diff != "" {
+	if diff := cmp.Diff(world.CellsOf(printed),
+		world.CellsOf(s.Page(world.TeacherID, "/recap?revision=1&"+world.November))); diff != "" {
 		t.Errorf("revision 1 has changed: %s", diff)
 	}
-	world.WantParts(t, string(s.Must(world.AdminID, "GET /recap?format=csv&revision=1&"+world.November, "").Bytes), ",X/3,1,"+first.Fingerprint)
+	world.WantParts(t, string(s.Must(world.AdminID, "GET /recap?format=csv&revision=1&"+world.November, "").Bytes),
+		",X/3,1,"+first.Fingerprint)
 	events := s.Must(world.AdminID, fmt.Sprint("GET /logs?after=", seq), "")
 	world.WantParts(t, string(events.Bytes), `"revision":2,"fingerprint":"`+second.Fingerprint)
 	s.Want(s.Send(world.AdminID, "GET /recap?revision=3&"+world.November, ""), http.StatusNotFound, "not_found")
@@ -156,7 +161,8 @@ func TestOtherChangesOfAClosedMonthAreADraftUntilItIsClosedAgain(t *testing.T) {
 	s.SetClock("2026-12-01", "07:00")
 	s.Form(world.AdminID, path, "", http.StatusSeeOther)
 	s.Must(world.AdminID, "POST /special-days", `{"name":"Libur","first":"2026-11-25","kind":"off"}`)
-	s.Must(world.AdminID, "POST /corrections", `{"user_id":9,"date":"2026-11-02","code":"sick","reason":"signs no holiday"}`)
+	s.Must(world.AdminID, "POST /corrections",
+		`{"user_id":9,"date":"2026-11-02","code":"sick","reason":"signs no holiday"}`)
 	world.WantParts(t, s.Page(world.AdminID, path), "Draft: changed since revision 1", "Save a new revision")
 	world.WantParts(t, s.Page(world.AdminID, "/recap?month=2026-11"), "Changed since revision 1")
 	world.WantParts(t, string(s.Form(world.AdminID, path, "", http.StatusBadRequest).Bytes), `id="wrong-reason"`)
@@ -217,7 +223,8 @@ func TestInvalidRecapsAreRefused(t *testing.T) {
 	}
 	s.Want(s.Send(world.AdminID, "GET /recap?lang=de", ""), http.StatusBadRequest, "invalid_query")
 	s.Want(s.Send(world.AdminID, "POST /closings", `{"month":"November"}`), http.StatusBadRequest, "invalid_body")
-	s.Want(s.Send(world.AdminID, "POST /closings", `{"month":"2026-10","group_id":9}`), http.StatusNotFound, "not_found")
+	s.Want(s.Send(world.AdminID, "POST /closings", `{"month":"2026-10","group_id":9}`), http.StatusNotFound,
+		"not_found")
 	for _, who := range []int{world.AniID, world.TeacherID} {
 		s.Want(s.Send(who, "GET /recap?group_id=2", ""), http.StatusForbidden, "forbidden")
 	}
@@ -234,7 +241,8 @@ func TestWorkbookHasASheetForEachGroup(t *testing.T) {
 		for i, name := range names {
 			s.Must(world.AdminID, fmt.Sprint("PATCH /groups/", i+1), fmt.Sprintf(`{"name":%q}`, name))
 		}
-		if got := s.Workbook(s.Must(world.AdminID, "GET /recap?format=xlsx", "").Bytes).GetSheetList(); !slices.Equal(got, want) {
+		if got := s.Workbook(s.Must(world.AdminID, "GET /recap?format=xlsx", "").Bytes).
+			GetSheetList(); !slices.Equal(got, want) {
 			t.Errorf("sheets %q, want %q", got, want)
 		}
 	}

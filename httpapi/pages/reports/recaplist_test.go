@@ -72,7 +72,8 @@ func TestPercentageSaysWhatItIsOf(t *testing.T) {
 	if list := rowsOfRecap(s.Page(world.AdminID, "/recap?month=2026-11")); !slices.Contains(list, want) {
 		t.Errorf("the list lacks %q: %q", want, list)
 	}
-	world.WantParts(t, s.Page(world.TeacherID, "/recap?lang=id&view=totals&"+world.November), `class="percent">% tidak hadir<`)
+	world.WantParts(t, s.Page(world.TeacherID, "/recap?lang=id&view=totals&"+world.November),
+		`class="percent">% tidak hadir<`)
 
 	// The columns of 0.2.0 keep their names and places.
 	lines := s.LinesOf(s.Must(world.TeacherID, "GET /recap?format=csv&lang=en&view=totals&"+world.November, "").Bytes)

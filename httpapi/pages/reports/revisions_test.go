@@ -63,8 +63,10 @@ func TestSignedSheetsKeepTheirNamesSignersAndLetterhead(t *testing.T) {
 	s.Must(world.AdminID, "POST /closings", world.AllNovember)
 	read := func() []string {
 		return []string{
-			s.SignedPaper(world.AdminID, world.SignedSheet), s.SignedPaper(world.AdminID, world.SignedSheet+"&revision=1"),
-			s.SignedPaper(world.AdminID, world.MonthEnd+"/sheets"), signedWorkbook(s, world.AdminID, world.MonthEnd+"/excel"),
+			s.SignedPaper(world.AdminID, world.SignedSheet),
+			s.SignedPaper(world.AdminID, world.SignedSheet+"&revision=1"),
+			s.SignedPaper(world.AdminID, world.MonthEnd+"/sheets"),
+			signedWorkbook(s, world.AdminID, world.MonthEnd+"/excel"),
 			string(s.Must(world.AdminID, "GET /recap?format=csv&"+world.November, "").Bytes),
 		}
 	}
@@ -75,7 +77,9 @@ func TestSignedSheetsKeepTheirNamesSignersAndLetterhead(t *testing.T) {
 	setSquareLogo(s, 50)
 	typeLetterhead(s, "above=Yayasan+Baru&place=Depok&principal=Drs.+Baru&principal_nip=1980")
 	nis := attendance.Identifier{Kind: attendance.NIS, Value: "777"}
-	s.Node.SetUp(t, attendance.PutUser{UserID: world.FirstPupil, Name: "Zaki", Identifiers: []attendance.Identifier{nis}})
+	s.Node.SetUp(t, attendance.PutUser{
+		UserID: world.FirstPupil, Name: "Zaki", Identifiers: []attendance.Identifier{nis},
+	})
 	s.Must(world.AdminID, "PATCH /users/2", `{"name":"Wali Baru"}`)
 	s.Must(world.AdminID, "PATCH /groups/3", `{"name":"XI/3"}`)
 	if diff := cmp.Diff(signed, read()); diff != "" {
@@ -94,7 +98,10 @@ func TestRenamedClassKeepsItsPlaceAmongSignedSheets(t *testing.T) {
 	s := world.NewNovember(t)
 	s.Must(world.AdminID, "POST /closings", world.AllNovember)
 	read := func() []string {
-		return []string{s.SignedPaper(world.AdminID, world.MonthEnd+"/sheets"), signedWorkbook(s, world.AdminID, world.MonthEnd+"/excel")}
+		return []string{
+			s.SignedPaper(world.AdminID, world.MonthEnd+"/sheets"),
+			signedWorkbook(s, world.AdminID, world.MonthEnd+"/excel"),
+		}
 	}
 	signed := read()
 
@@ -122,7 +129,8 @@ func TestRenewalGivesASheetTodaysNames(t *testing.T) {
 		}
 		world.WantParts(t, world.WordsOf(s.SignedPaper(world.TeacherID, world.SignedSheet)), "Siswa Satu", "· X/3 ·",
 			"Revision 2 · verification code "+code, "Names or letterhead updated")
-		world.WantParts(t, s.SignedPaper(world.TeacherID, world.SignedSheet+"&revision=1"), "Siswa 01", "superseded by revision 2")
+		world.WantParts(t, s.SignedPaper(world.TeacherID, world.SignedSheet+"&revision=1"), "Siswa 01",
+			"superseded by revision 2")
 
 		s.Form(world.AdminID, page, "form=renewal&group_names=on", http.StatusSeeOther)
 		s.WantWords(world.AdminID, world.SignedSheet, "· XI/3 ·", "Revision 3 · verification code "+code, "!"+heading)
@@ -198,7 +206,8 @@ func TestRevisionSaysWhoCorrectedWhat(t *testing.T) {
 
 	const workbook = "/api/v1/recap?format=xlsx&lang=en&" + world.November
 	status := "Revision 1 · verification code " + s.Sheet(world.November).Revisions[0].Fingerprint
-	world.WantParts(t, s.SignedPaper(world.TeacherID, world.SignedSheet+"&revision=1"), status+" · superseded by revision 2")
+	world.WantParts(t, s.SignedPaper(world.TeacherID, world.SignedSheet+"&revision=1"),
+		status+" · superseded by revision 2")
 	world.WantParts(t, signedWorkbook(s, world.TeacherID, workbook+"&revision=1"), status+" · superseded by revision 2")
 	world.WantParts(t, signedWorkbook(s, world.TeacherID, workbook), "Revision 2 · verification code", change)
 }
@@ -231,7 +240,8 @@ func TestSignedTimesheetsKeepTheirNames(t *testing.T) {
 	s.Must(world.AdminID, "POST /closings", `{"month":"2026-11","group_id":3}`)
 	read := func() []string {
 		return []string{
-			s.SignedPaper(world.AdminID, "/timesheets?"+world.StaffNovember), s.SignedPaper(world.SariID, "/timesheets?"+world.SarisMonth),
+			s.SignedPaper(world.AdminID, "/timesheets?"+world.StaffNovember),
+			s.SignedPaper(world.SariID, "/timesheets?"+world.SarisMonth),
 			signedWorkbook(s, world.AdminID, "/api/v1/timesheets?format=xlsx&"+world.StaffNovember),
 		}
 	}
@@ -250,7 +260,8 @@ func TestSignedTimesheetsKeepTheirNames(t *testing.T) {
 	s.Must(world.AdminID, "POST /corrections", world.LeavesEarlier)
 	s.WantWords(world.AdminID, "/timesheets?"+world.StaffNovember,
 		"Revision 2 was saved by Admin. Zaenab, hours / minutes late / minutes early: 8:10 / 20 / 15 → 7:10 / 20 / 75")
-	world.WantParts(t, string(s.Must(world.AdminID, "GET /timesheets?format=csv&lang=en&"+world.StaffNovember, "").Bytes),
+	world.WantParts(t,
+		string(s.Must(world.AdminID, "GET /timesheets?format=csv&lang=en&"+world.StaffNovember, "").Bytes),
 		"Revision 2 · fingerprint ")
 }
 
@@ -294,7 +305,8 @@ func TestClosingOneDepartmentAsksAboutMissingCheckOuts(t *testing.T) {
 	s.WantWords(world.AdminID, path+"&letters=true", "Sari No check-out: 24 November 2026.", "Close the month anyway",
 		"!"+texttest.English(t, "close.not_taken"))
 
-	world.WantParts(t, string(s.Form(world.AdminID, path, "", http.StatusConflict).Bytes), `href="/people/7/days/2026-11-24?return=`)
+	world.WantParts(t, string(s.Form(world.AdminID, path, "", http.StatusConflict).Bytes),
+		`href="/people/7/days/2026-11-24?return=`)
 	s.WantWords(world.AdminID, "/timesheets?"+world.StaffNovember, "!Revision 1")
 	s.Form(world.AdminID, path, "anyway=on", http.StatusSeeOther)
 	s.Form(world.AdminID, path, "", http.StatusSeeOther)
@@ -310,7 +322,8 @@ func TestMonthEndListsDisputes(t *testing.T) {
 	second.Save()
 	s.WantWords(world.AdminID, world.MonthEnd, "Teachers disagree about a pupil: 23 November 2026")
 
-	s.Must(world.AdminID, "POST /corrections", `{"user_id":4,"date":"`+world.Monday+`","code":"present","reason":"hadir"}`)
+	s.Must(world.AdminID, "POST /corrections",
+		`{"user_id":4,"date":"`+world.Monday+`","code":"present","reason":"hadir"}`)
 	s.WantWords(world.AdminID, world.MonthEnd, "!"+texttest.Phrase(t, "monthend.disputed", "Teachers disagree"))
 }
 
@@ -336,7 +349,8 @@ func TestPagesSayThatTheMonthIsClosed(t *testing.T) {
 	locked, recordSick := texttest.English(t, "recap.locked"), texttest.English(t, "day.enter_sick")
 	const day, slip = "/people/9/days/2026-11-30", "/people/10/days/2026-11-02/slip"
 	s.WantWords(world.TeacherID, day, "!"+locked, recordSick)
-	s.Must(world.AdminID, "POST /note-batches", `{"user_ids":[20,21],"first":"2026-11-27","code":"on_duty","text":"lomba"}`)
+	s.Must(world.AdminID, "POST /note-batches",
+		`{"user_ids":[20,21],"first":"2026-11-27","code":"on_duty","text":"lomba"}`)
 
 	s.Must(world.AdminID, "POST /closings", world.AllNovember)
 	for _, path := range []string{day, slip, world.SignedSheet, "/note-batches/4"} {

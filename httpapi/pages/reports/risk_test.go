@@ -31,11 +31,13 @@ func TestPupilsAtRiskInTheAPI(t *testing.T) {
 	world.WantParts(t, string(s.Must(world.TeacherID, "GET /at-risk/limits", "").Bytes),
 		`{"absent_days":3,"missed_percent":10,"streak_days":3,"late_days":10,"trend_points":25}`)
 	for _, body := range []string{
-		`{"absent_days":3}`, strings.Replace(world.LowLimits, "25", "101", 1), strings.Replace(world.LowLimits, "25", "-1", 1),
+		`{"absent_days":3}`, strings.Replace(world.LowLimits, "25", "101", 1),
+		strings.Replace(world.LowLimits, "25", "-1", 1),
 	} {
 		s.Want(s.Send(world.AdminID, "PUT /at-risk/limits", body), http.StatusBadRequest, "invalid_body")
 	}
-	world.WantParts(t, string(s.Must(world.AdminID, "PUT /at-risk/limits", world.LowLimits, "Idempotency-Key", world.Key1).Bytes), world.LowLimits)
+	world.WantParts(t, string(s.Must(world.AdminID, "PUT /at-risk/limits", world.LowLimits, "Idempotency-Key",
+		world.Key1).Bytes), world.LowLimits)
 
 	first := s.Must(world.AdminID, "GET /at-risk?limit=1&from=2026-11-01&to=2026-12-31&consistency=strong", "")
 	world.WantParts(t, string(first.Bytes),
@@ -46,7 +48,8 @@ func TestPupilsAtRiskInTheAPI(t *testing.T) {
 	world.WantParts(t, string(s.Must(world.AdminID, "GET /at-risk?cursor=1&min_index=1&max_stale_ms=60000", "").Bytes),
 		`"name":"Ani"`, `"reasons":["absent","streak","trend"]`, `"reasons":["late"]`, `"next_cursor":null`,
 		`"from":"2026-07-01","to":"2026-12-31"`)
-	world.WantParts(t, string(s.Must(world.TeacherID, "GET /at-risk?all=true&from=2026-12-01&group_id=1&sort=name", "").Bytes),
+	world.WantParts(t,
+		string(s.Must(world.TeacherID, "GET /at-risk?all=true&from=2026-12-01&group_id=1&sort=name", "").Bytes),
 		`"reasons":[]`, `"trend":null`, `"at_risk":0,"enrolled":2`)
 	for _, query := range []string{"sort=age", "from=2026-12-02&to=2026-12-01", "lang=fr", "format=csv&limit=1"} {
 		s.Want(s.Send(world.AdminID, "GET /at-risk?"+query, ""), http.StatusBadRequest, "invalid_query")
@@ -66,7 +69,8 @@ func TestPupilsAtRiskInTheAPI(t *testing.T) {
 		`,,Ani,X-1,0,0,4,0,25,16,4,40,"Absent on 4 days; Absent 4 days in a row, and not back; `+
 			`Missed 40% of the last 10 days, and 0% before",`,
 		",,Budi,X-1,0,0,0,1,25,0,0,0,Late on 1 day,", "Check-ins may be missing")
-	world.WantParts(t, string(s.Must(world.TeacherID, "GET /at-risk?format=csv&spreadsheet=true", "").Bytes), ";Terlambat 1 hari;")
+	world.WantParts(t, string(s.Must(world.TeacherID, "GET /at-risk?format=csv&spreadsheet=true", "").Bytes),
+		";Terlambat 1 hari;")
 	file := s.Must(world.AdminID, "GET /at-risk?format=xlsx&group_id=2", "")
 	world.WantParts(t, file.Header.Get("Content-Disposition"), "at-risk-2026-07-01-2026-12-31-group-2.xlsx")
 }
@@ -76,7 +80,8 @@ func TestIllnessIsNoReproachButKeepsItsPlaceInTheAPI(t *testing.T) {
 	s := newSchoolAtRisk(t)
 	s.Must(world.AdminID, "POST /notes", `{"user_id":5,"first":"2026-11-01","last":"2026-11-27","code":"sick"}`)
 	for _, day := range []string{"2026-11-28", "2026-11-30"} {
-		s.Must(world.AdminID, "POST /corrections", fmt.Sprintf(`{"user_id":5,"date":%q,"code":"sick","reason":"x"}`, day))
+		s.Must(world.AdminID, "POST /corrections",
+			fmt.Sprintf(`{"user_id":5,"date":%q,"code":"sick","reason":"x"}`, day))
 	}
 
 	page := s.Page(world.AdminID, "/at-risk")
@@ -90,7 +95,8 @@ func TestIllnessIsNoReproachButKeepsItsPlaceInTheAPI(t *testing.T) {
 	world.WantAbsent(t, letter, "<article")
 
 	for _, query := range []string{"", "&rule=basic"} {
-		world.WantParts(t, string(s.Must(world.AdminID, "GET /at-risk?group_id=2"+query, "").Bytes), `"reasons":["missed"]`)
+		world.WantParts(t, string(s.Must(world.AdminID, "GET /at-risk?group_id=2"+query, "").Bytes),
+			`"reasons":["missed"]`)
 	}
 	world.WantParts(t, string(s.Must(world.AdminID, "GET /at-risk?group_id=2&rule=school", "").Bytes), `"at_risk":0`)
 	s.Want(s.Send(world.AdminID, "GET /at-risk?rule=kind", ""), http.StatusBadRequest, "invalid_query")
@@ -110,11 +116,14 @@ func TestPagesOfTheCounsellor(t *testing.T) {
 	s.Form(world.AdminID, "/admin/limits", limits+"1", http.StatusSeeOther)
 	s.Must(world.AdminID, "POST /guardians", `{"user_id":5,"name":"Sri","phone":"0812 3456 7890"}`)
 	page := s.Page(world.TeacherID, "/at-risk")
-	world.WantParts(t, world.WordsOf(page), "Pupils needing attention: 2", "Days absent: 5", "Days absent in a row: off")
+	world.WantParts(t, world.WordsOf(page), "Pupils needing attention: 2", "Days absent: 5",
+		"Days absent in a row: off")
 	wantPupilRows(s, world.TeacherID, "/at-risk", "Citra X-2 0 0 0 25* 0 0 Summons", "Budi X-1 1* 0 0 0 0 100 Summons")
 	world.WantParts(t, page, `href="/people/5/days/2026-12-01"`)
-	world.WantParts(t, s.Page(world.TeacherID, "/people/5/summons"), "https://wa.me/6281234567890?text=", "kehadiran%20Citra")
-	s.WantPage(s.Get(world.TeacherID, "/at-risk?from=2026-12-05&to=2026-12-01"), http.StatusBadRequest, `id="wrong-from"`)
+	world.WantParts(t, s.Page(world.TeacherID, "/people/5/summons"), "https://wa.me/6281234567890?text=",
+		"kehadiran%20Citra")
+	s.WantPage(s.Get(world.TeacherID, "/at-risk?from=2026-12-05&to=2026-12-01"), http.StatusBadRequest,
+		`id="wrong-from"`)
 
 	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/weeks")), "61.3% attended", "23 Nov 2026 50 9 30 Nov",
 		"X-2 · 0% attended latest week 0% X-1 · 92% attended latest week 50%")
@@ -128,7 +137,8 @@ func TestSummons(t *testing.T) {
 	t.Parallel()
 	s := newSchoolAtRisk(t)
 	s.Must(world.AdminID, "PUT /users/2/identifiers/nip", `{"value":"198001012005011001"}`)
-	s.Form(world.AdminID, "/admin/letterhead", "place=Cibadak&principal=Bu+Kepala&principal_nip=1970", http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/letterhead", "place=Cibadak&principal=Bu+Kepala&principal_nip=1970",
+		http.StatusSeeOther)
 	s.Must(world.AdminID, "POST /guardians", `{"user_id":3,"name":"Sri"}`)
 
 	const path = "/people/3/summons?"

@@ -23,16 +23,19 @@ func TestTimesheetStartsAtTheRollCall(t *testing.T) {
 	correct := func(fields string) func(world.School) {
 		return func(s world.School) {
 			s.SetClock(world.Monday, "09:00")
-			s.Must(world.AdminID, "POST /corrections", `{"user_id":7,"date":"`+world.Monday+`","reason":"x",`+fields+`}`)
+			s.Must(world.AdminID, "POST /corrections",
+				`{"user_id":7,"date":"`+world.Monday+`","reason":"x",`+fields+`}`)
 		}
 	}
 	for name, c := range map[string]struct {
 		then        func(world.School)
 		page, sheet string
 	}{
-		"alone":          {func(world.School) {}, "Marked present at 07:31", byRoll},
-		"saved again":    {func(s world.School) { rollAt(s, "09:00") }, "Marked present at 07:31", byRoll},
-		"later check-in": {func(s world.School) { s.CheckInAt("09:00", world.SariID, "in") }, "Marked present at 07:31", byRoll},
+		"alone":       {func(world.School) {}, "Marked present at 07:31", byRoll},
+		"saved again": {func(s world.School) { rollAt(s, "09:00") }, "Marked present at 07:31", byRoll},
+		"later check-in": {
+			func(s world.School) { s.CheckInAt("09:00", world.SariID, "in") }, "Marked present at 07:31", byRoll,
+		},
 		"errand": {
 			func(s world.School) {
 				s.CheckInAt("10:00", world.SariID, "out")
@@ -76,12 +79,15 @@ func TestClosedMonthKeepsItsRuleForRollCalls(t *testing.T) {
 		check := func(revision string) {
 			t.Helper()
 			s.WantSarisRow(world.Monday, want)
-			s.WantWords(world.AdminID, "/timesheets?"+world.SarisMonth, revision, "!"+texttest.English(t, "sheet.draft"))
-			s.WantWords(world.AdminID, "/timesheets?"+world.StaffNovember, revision, "!"+texttest.English(t, "sheet.draft"))
+			s.WantWords(world.AdminID, "/timesheets?"+world.SarisMonth, revision,
+				"!"+texttest.English(t, "sheet.draft"))
+			s.WantWords(world.AdminID, "/timesheets?"+world.StaffNovember, revision,
+				"!"+texttest.English(t, "sheet.draft"))
 		}
 		check("Revision 1")
 
-		s.Must(world.AdminID, "POST /corrections", `{"user_id":8,"date":"`+world.Monday+`","code":"sick","reason":"surat"}`)
+		s.Must(world.AdminID, "POST /corrections",
+			`{"user_id":8,"date":"`+world.Monday+`","code":"sick","reason":"surat"}`)
 		check("Revision 2")
 	}
 }

@@ -17,15 +17,18 @@ func TestClosedTimesheetKeepsItsMinutes(t *testing.T) {
 	body := func(who int, request string) string { return string(s.Must(who, request, "").Bytes) }
 	s.CloseAt(attendance.Level)
 	first := s.Timesheets(world.SariID, world.SarisMonth)[0]
-	world.WantParts(t, body(world.SariID, "GET /timesheets?"+world.SarisMonth), `"revision":1`, `"signed_minutes":`+signed)
+	world.WantParts(t, body(world.SariID, "GET /timesheets?"+world.SarisMonth), `"revision":1`,
+		`"signed_minutes":`+signed)
 	world.WantAbsent(t, body(world.SariID, "GET /timesheets?"+world.SarisMonth), "minutes_computed")
 
 	s.Must(world.AdminID, "POST /corrections", world.LeavesEarlier)
-	if got := s.Timesheets(world.SariID, world.SarisMonth)[0]; got.Revision != 2 || got.Fingerprint == first.Fingerprint {
+	if got := s.Timesheets(world.SariID, world.SarisMonth)[0]; got.Revision != 2 ||
+		got.Fingerprint == first.Fingerprint {
 		t.Errorf("after a correction: revision %d, %s", got.Revision, got.Fingerprint)
 	}
 	world.WantParts(t, body(world.TeacherID, "GET /recap?revision=1&"+world.StaffNovember), `"minutes":`+signed)
-	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/recap?revision=1&"+world.StaffNovember)), "Sari 8:10 / 20 / 15")
+	world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/recap?revision=1&"+world.StaffNovember)),
+		"Sari 8:10 / 20 / 15")
 
 	// This one bypasses the API, as a late check-out would.
 	s.Node.SetUp(t, attendance.PutFact{Content: attendance.Correction{
@@ -47,7 +50,9 @@ func TestTimesheetOfTwoDepartmentsHasNoSignedMinutes(t *testing.T) {
 	if err := json.Unmarshal(created.Bytes, &office); err != nil {
 		t.Fatal(err)
 	}
-	s.Node.SetUp(t, attendance.Join{GroupID: office.ID, Users: []uint64{world.SariID}, DayRange: (world.WeekStart + 1).Onwards()})
+	s.Node.SetUp(t, attendance.Join{
+		GroupID: office.ID, Users: []uint64{world.SariID}, DayRange: (world.WeekStart + 1).Onwards(),
+	})
 	s.Must(world.AdminID, "POST /closings", `{"month":"2026-11"}`)
 
 	body := string(s.Must(world.SariID, "GET /timesheets?"+world.SarisMonth, "").Bytes)
@@ -58,7 +63,9 @@ func TestTimesheetOfTwoDepartmentsHasNoSignedMinutes(t *testing.T) {
 func TestPartialSheetHasNoMinutes(t *testing.T) {
 	t.Parallel()
 	s := world.NewStaffWeek(t)
-	s.Node.SetUp(t, attendance.Join{GroupID: 3, Users: []uint64{world.WatiID}, AsTeachers: true, DayRange: world.WeekStart.Only()})
+	s.Node.SetUp(t, attendance.Join{
+		GroupID: 3, Users: []uint64{world.WatiID}, AsTeachers: true, DayRange: world.WeekStart.Only(),
+	})
 	s.CloseAt(attendance.Level)
 
 	partial := string(s.Must(world.WatiID, "GET /recap?"+world.StaffNovember, "").Bytes)
@@ -81,7 +88,8 @@ func TestHomeNamesNewRulesAndOldDraftsUntilConfirmed(t *testing.T) {
 	world.WantAbsent(t, s.Page(world.AdminID, "/admin"), notice)
 	s.SetLevel(world.Release040)
 	s.Node.SetUp(t, attendance.SetLevel{Level: attendance.Level})
-	s.WantWords(world.AdminID, "/admin", "Open months follow new rules", "drafts again", "November 2026 has changed", "X/3")
+	s.WantWords(world.AdminID, "/admin", "Open months follow new rules", "drafts again",
+		"November 2026 has changed", "X/3")
 	s.WantWords(world.AdminID, "/recap?group_id=3&month=2026-11&revision=1", "Rules from before edition 16")
 
 	s.Must(world.AdminID, "POST /closings", `{"month":"2026-11","group_id":3,"reason":"diperiksa"}`)

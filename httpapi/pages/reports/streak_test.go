@@ -21,7 +21,8 @@ func TestDaysOfAbsenceInARowAreExact(t *testing.T) {
 		s.Must(world.AdminID, "POST /groups/2/join", `{"users":[3],"since":"2025-12-01","until":"2025-12-08"}`)
 		s.CallRolls(2, "2025-12-01", "2025-12-06")
 	}
-	longBreak := world.Enter("POST /special-days", `{"name":"Libur","first":"2026-11-07","last":"2026-11-22","kind":"off"}`)
+	longBreak := world.Enter("POST /special-days",
+		`{"name":"Libur","first":"2026-11-07","last":"2026-11-22","kind":"off"}`)
 	for name, c := range map[string]struct {
 		steps []world.Step
 		want  string
@@ -31,10 +32,13 @@ func TestDaysOfAbsenceInARowAreExact(t *testing.T) {
 		"sick in between":     {[]world.Step{fix("2026-11-04", `"code":"sick"`)}, "15"},
 		"two sessions absent": {[]world.Step{world.HoursOn("2026-11-20", world.SplitDay)}, "18"},
 		"one of two present": {
-			[]world.Step{world.HoursOn("2026-11-19", world.SplitDay), fix("2026-11-19", `"session":2,"code":"present"`)}, "2",
+			[]world.Step{
+				world.HoursOn("2026-11-19", world.SplitDay), fix("2026-11-19", `"session":2,"code":"present"`),
+			}, "2",
 		},
 		"present this morning": {[]world.Step{
-			world.HoursOn(world.Monday, world.SplitDay), world.Gate("in", world.Monday, "06:55"), func(s world.School) { s.SetClock(world.Monday, "14:30") },
+			world.HoursOn(world.Monday, world.SplitDay), world.Gate("in", world.Monday, "06:55"),
+			func(s world.School) { s.SetClock(world.Monday, "14:30") },
 		}, ""},
 		"another class, a year ago": {[]world.Step{lastYear}, "24"},
 	} {
@@ -45,7 +49,8 @@ func TestDaysOfAbsenceInARowAreExact(t *testing.T) {
 				do(s)
 			}
 			got := ""
-			if found := streakPattern.FindStringSubmatch(world.WordsOf(s.Page(world.TeacherID, "/groups/1"))); found != nil {
+			if found := streakPattern.FindStringSubmatch(world.WordsOf(s.Page(world.TeacherID,
+				"/groups/1"))); found != nil {
 				got = found[1]
 			}
 			if got != c.want {

@@ -16,7 +16,8 @@ func TestSummonsPrintsWhatItsFormShows(t *testing.T) {
 
 	// Print submits the form, and the browser's own Print cannot put an outdated preview on paper.
 	form := s.Page(world.AdminID, budisSummons)
-	world.WantParts(t, world.Between(t, form, `action="/people/4/summons"`, "</form>"), `<button class="main" name="print"`)
+	world.WantParts(t, world.Between(t, form, `action="/people/4/summons"`, "</form>"),
+		`<button class="main" name="print"`)
 	world.WantParts(t, form, `<article class="paper summons on-screen"`)
 	world.WantAbsent(t, form, "data-print", "data-autoprint")
 

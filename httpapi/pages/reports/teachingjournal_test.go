@@ -44,7 +44,8 @@ func TestSheetOfASubjectFollowsALaterNote(t *testing.T) {
 
 	s.Must(world.TeacherID, "POST /notes", `{"user_id":4,"first":"2026-11-23","code":"sick"}`)
 	s.WantCSV("GET /lessons"+query, head, "1|Ani|B|T|0|1|0|0|0|1|0|0", "2|Budi|S||0|0|1|0|0|0|0|0")
-	s.WantWords(world.TeacherID, world.JournalPath+query, "Attendance by subject", "1 Ani B T 1 1 2 Budi S 1", "Homeroom teacher")
+	s.WantWords(world.TeacherID, world.JournalPath+query, "Attendance by subject", "1 Ani B T 1 1 2 Budi S 1",
+		"Homeroom teacher")
 	s.WantLessons(world.AdminID, "subject=ipa", "3")
 }
 
@@ -62,7 +63,8 @@ func TestJournalFollowsThePermissions(t *testing.T) {
 	s := world.NewJournalSchool(t)
 	s.WantWords(world.TeacherID, world.JournalPath+"?group_id=1", "Periods held: 4 · Entries: 3",
 		"!"+texttest.Phrase(t, "teachingsheet.partial", "Extract"))
-	s.WantWords(world.TeacherID, world.JournalPath+"?teacher_id=7", "Extract", "!X-2", "!"+texttest.English(t, "sheet.principal"))
+	s.WantWords(world.TeacherID, world.JournalPath+"?teacher_id=7", "Extract", "!X-2",
+		"!"+texttest.English(t, "sheet.principal"))
 	s.WantWords(world.SubjectTeacherID, world.JournalPath+"?group_id=1", "Extract")
 	s.WantWords(world.OtherTeacherID, world.JournalPath+"?teacher_id=7", "Extract", "in place of Guru 8", "!Matematika")
 	s.Must(world.AdminID, "PATCH /lessons/3", `{"for_id":0}`)
@@ -80,7 +82,8 @@ func TestJournalFollowsThePermissions(t *testing.T) {
 	} {
 		s.Want(s.Send(world.AdminID, "GET /lessons?"+query, ""), http.StatusBadRequest, "invalid_query")
 	}
-	s.WantPage(s.Do(world.AdminID, "GET", world.JournalPath+"?from=2026-11-24&to=2026-11-01", ""), 400, `value="2026-11-24"`)
+	s.WantPage(s.Do(world.AdminID, "GET", world.JournalPath+"?from=2026-11-24&to=2026-11-01", ""), 400,
+		`value="2026-11-24"`)
 }
 
 func TestJournalIsLinkedOnlyWhileLessonsAreOn(t *testing.T) {
@@ -125,7 +128,8 @@ func TestFrontDeskSeesWhoSkips(t *testing.T) {
 	s.WantWords(world.AdminID, "/doubts", "Nothing is doubtful")
 	s.Must(world.AdminID, "DELETE /lessons/2", "")
 
-	s.Must(world.AdminID, "POST /notes", `{"user_id":3,"first":"2026-11-23","code":"excused","from":"09:00","until":"11:00"}`)
+	s.Must(world.AdminID, "POST /notes",
+		`{"user_id":3,"first":"2026-11-23","code":"excused","from":"09:00","until":"11:00"}`)
 	s.WantWords(world.AdminID, "/desk", "!"+texttest.Phrase(t, "flag.not_in_class", "not in class"))
 }
 

@@ -32,8 +32,10 @@ func TestCardWithoutTheButtonEndsTheStay(t *testing.T) {
 
 	s.SetClock(world.Monday, "20:00")
 	s.WantSarisRow(world.Monday, "H|06:55|13:40|6:45||35|13:40 taken as departure?")
-	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/timesheets?"+world.StaffNovember)), "on the sheets of: Sari (1)")
-	world.WantParts(t, string(s.Must(world.SariID, "GET /timesheets?"+world.SarisMonth, "").Bytes), `"taken_as":"out"`, `"doubtful":1`)
+	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/timesheets?"+world.StaffNovember)),
+		"on the sheets of: Sari (1)")
+	world.WantParts(t, string(s.Must(world.SariID, "GET /timesheets?"+world.SarisMonth, "").Bytes), `"taken_as":"out"`,
+		`"doubtful":1`)
 	file := s.Must(world.SariID, "GET /timesheets?format=csv&lang=en&"+world.SarisMonth, "").Bytes
 	world.WantParts(t, string(file), "06:55:00,13:40:00,13:40 taken as departure?", ",1,2026-11-01,2026-11-30")
 
@@ -83,7 +85,8 @@ func TestTimesheetOfAnyDates(t *testing.T) {
 	world.WantParts(t, page, "from=2026-12-26", "to=2027-01-25", "from=2026-10-26")
 	for _, format := range []string{"csv", "xlsx"} {
 		r := s.Must(world.TeacherID, "GET /timesheets?group_id=3&format="+format+"&"+dates, "")
-		world.WantParts(t, r.Header.Get("Content-Disposition"), "timesheet-totals-2026-11-26-2026-12-25-group-3."+format)
+		world.WantParts(t, r.Header.Get("Content-Disposition"),
+			"timesheet-totals-2026-11-26-2026-12-25-group-3."+format)
 	}
 
 	for _, wrong := range []string{
@@ -120,7 +123,8 @@ func TestFormsOfHoursHaveABreak(t *testing.T) {
 	const friday = `name="break_start.4" value="11:30"`
 	world.WantParts(t, s.Page(world.AdminID, "/admin/schedule"), `name="break_end" value="12:30"`, friday)
 	world.WantParts(t, s.Page(world.AdminID, "/admin/hours/own?user_id=7"), friday)
-	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/admin/schedule")), "break 12:00–12:30", "break 11:30–13:00")
+	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/admin/schedule")), "break 12:00–12:30",
+		"break 11:30–13:00")
 
 	s.Form(world.AdminID, "/admin/hours/own?user_id=7", own+"&break_start=01:00&break_end=01:30", http.StatusSeeOther)
 	world.WantParts(t, s.LastFact("/schedules"), "25:00", "25:30")

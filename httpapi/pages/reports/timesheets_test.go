@@ -33,7 +33,8 @@ func TestTimesheetOfAMonth(t *testing.T) {
 				t.Errorf("%s: %v minutes, want %v", query, got, want)
 			}
 		}
-		if today := s.Timesheets(world.SariID, "")[0]; !s.Timesheets(world.SariID, "view=days")[0].Days[0].Sessions[0].Running ||
+		if today := s.Timesheets(world.SariID, "")[0]; !s.Timesheets(world.SariID,
+			"view=days")[0].Days[0].Sessions[0].Running ||
 			today.Totals["no_check_outs"] != 0 {
 			t.Errorf("today is not running: %+v", today)
 		}
@@ -88,7 +89,8 @@ func TestTimesheetOfAMonth(t *testing.T) {
 		world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/timesheets?view=days&"+world.StaffNovember)),
 			"Mon 30 H 22:00 06:10 +1 8:10")
 		world.WantParts(t, world.WordsOf(s.Page(world.TeacherID, "/timesheets?"+world.StaffNovember)),
-			"2 Sari "+world.SariNIP+" 6 1 1 1 1 1 1 0 0 1 8:10 20 15 1", "1 Bu Kepala 198001012005012003 2 0 0 0 0 0 0 0 2 5",
+			"2 Sari "+world.SariNIP+" 6 1 1 1 1 1 1 0 0 1 8:10 20 15 1",
+			"1 Bu Kepala 198001012005012003 2 0 0 0 0 0 0 0 2 5",
 			"Head of department")
 		world.WantParts(t, world.WordsOf(s.Page(world.WatiID, "/timesheets?month=2026-11")),
 			"Not in any department", "Mon 23 07:30 12:00 4:30")
@@ -121,7 +123,8 @@ func TestTimesheetOfAMonth(t *testing.T) {
 			strings.Contains(codes, texttest.Phrase(t, "sheet.teacher", "Homeroom")) {
 			t.Errorf("the staff has the form of pupils: %s", codes)
 		}
-		world.WantParts(t, string(s.Must(world.AdminID, "GET /recap?format=csv&"+world.StaffNovember, "").Bytes), "No,NIS,NISN,Nama")
+		world.WantParts(t, string(s.Must(world.AdminID, "GET /recap?format=csv&"+world.StaffNovember, "").Bytes),
+			"No,NIS,NISN,Nama")
 	})
 
 	t.Run("closed month", func(t *testing.T) {
@@ -130,12 +133,14 @@ func TestTimesheetOfAMonth(t *testing.T) {
 		if got := s.Timesheets(world.SariID, world.SarisMonth)[0]; got.Revision != 1 || got.Fingerprint != stored {
 			t.Errorf("revision %d, %s, want %s", got.Revision, got.Fingerprint, stored)
 		}
-		world.WantParts(t, s.Page(world.TeacherID, "/timesheets?"+world.StaffNovember), "Revision 1 · verification code "+stored)
+		world.WantParts(t, s.Page(world.TeacherID, "/timesheets?"+world.StaffNovember),
+			"Revision 1 · verification code "+stored)
 		s.Must(world.AdminID, "POST /special-days", `{"name":"Libur","first":"2026-11-30","kind":"off"}`)
 		if got := s.Timesheets(world.SariID, world.SarisMonth)[0]; got.Revision != 0 || !got.Changed {
 			t.Errorf("after a change: %+v", got)
 		}
-		world.WantParts(t, s.Page(world.TeacherID, "/timesheets?"+world.StaffNovember), "Draft: changed since revision 1")
+		world.WantParts(t, s.Page(world.TeacherID, "/timesheets?"+world.StaffNovember),
+			"Draft: changed since revision 1")
 	})
 
 	t.Run("missing check-ins", func(t *testing.T) {

@@ -45,9 +45,11 @@ func TestEachFormThatNamesAStandInOffersTheChoice(t *testing.T) {
 	} {
 		for choice, runs := range map[string]bool{"": false, "&runs_class=on": true} {
 			s := world.NewSmallSchool(t, true)
-			world.WantParts(t, s.Page(world.AdminID, path), `name="runs_class" value="on" aria-describedby="about-runs-class">`)
+			world.WantParts(t, s.Page(world.AdminID, path),
+				`name="runs_class" value="on" aria-describedby="about-runs-class">`)
 			saved := s.Form(world.AdminID, path, fields+choice, http.StatusSeeOther)
-			if duty := string(s.Must(world.AdminID, "GET /duties/2", "").Bytes); strings.Contains(duty, "runs_class") != runs {
+			if duty := string(s.Must(world.AdminID, "GET /duties/2", "").Bytes); strings.Contains(duty,
+				"runs_class") != runs {
 				t.Errorf("the choice %q has saved %s", choice, duty)
 			}
 			if path == "/admin/duties" {

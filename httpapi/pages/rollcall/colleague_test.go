@@ -50,16 +50,19 @@ func TestFrontDeskSeesAColleaguesCodeButNoReason(t *testing.T) {
 	request := s.EnterWithReason(colleague, "notes", colleague, today+`"code":"sick"`)
 	s.EnterWithReason(world.AdminID, "notes", colleague, today+`"reason":"annual_leave","from":"11:00","until":"12:00"`)
 	s.EnterWithReason(world.AdminID, "notes", colleague, today+`"code":"late"`)
-	permit := s.EnterWithReason(world.AdminID, "notes", colleague, today+`"reason":"permit","from":"07:20","until":"07:25"`)
+	permit := s.EnterWithReason(world.AdminID, "notes", colleague,
+		today+`"reason":"permit","from":"07:20","until":"07:25"`)
 	correction := s.EnterWithReason(world.AdminID, "corrections", colleague,
 		`"date":"2026-11-23","session":1,"out":"13:00","reason":"`+world.PrivateReason+`"`)
 	batch := s.Must(world.AdminID, "POST /note-batches", fmt.Sprintf(
-		`{"user_ids":[%d],"first":"2026-11-23","code":"on_duty","from":"12:00","text":%q}`, colleague, world.PrivateReason,
+		`{"user_ids":[%d],"first":"2026-11-23","code":"on_duty","from":"12:00","text":%q}`, colleague,
+		world.PrivateReason,
 	)).At("id")
 
 	day := fmt.Sprintf("/people/%d/days/%s", colleague, world.Monday)
 	for _, path := range []string{
-		fmt.Sprint("/api/v1/notes/", request), "/api/v1/notes?date=" + world.Monday, "/api/v1/corrections?date=" + world.Monday,
+		fmt.Sprint("/api/v1/notes/", request), "/api/v1/notes?date=" + world.Monday,
+		"/api/v1/corrections?date=" + world.Monday,
 		fmt.Sprint("/api/v1/corrections/", correction), fmt.Sprint("/api/v1/note-batches/", batch),
 		day, day + "/slip", "/desk", "/desk/report", "/groups/3", fmt.Sprintf("/notes/%v/slip", permit),
 		fmt.Sprint("/note-batches/", batch),

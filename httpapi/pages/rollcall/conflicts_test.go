@@ -39,7 +39,8 @@ func conflictButtons(s world.School, path string, pupil int) (keep string, overr
 		fields.Set(field[1], field[2])
 	}
 	return html.UnescapeString(m[1]), func() string {
-		return s.Form(world.TeacherID, html.UnescapeString(m[2]), fields.Encode(), http.StatusSeeOther).Header.Get("Location")
+		return s.Form(world.TeacherID, html.UnescapeString(m[2]), fields.Encode(), http.StatusSeeOther).
+			Header.Get("Location")
 	}
 }
 

@@ -39,7 +39,9 @@ func decideDispute(s world.School, who int, label string) string {
 // wantDispute checks whether the first pages of both teachers, the class and the desk ask about Budi.
 func wantDispute(s world.School, want bool) {
 	s.T.Helper()
-	pages := map[string]int{"/": world.TeacherID, "/groups/1": world.TeacherID, "/dashboard": world.AdminID, "/desk": world.AdminID}
+	pages := map[string]int{
+		"/": world.TeacherID, "/groups/1": world.TeacherID, "/dashboard": world.AdminID, "/desk": world.AdminID,
+	}
 	for path, who := range pages {
 		if got := strings.Contains(s.Page(who, path), "#dispute-4"); got != want {
 			s.T.Errorf("%s links to a dispute: %t, want %t", path, got, want)
@@ -64,7 +66,10 @@ func TestContradictingAnswersAreBothKeptInEitherOrderOfArrival(t *testing.T) {
 		{world.Untouched, world.ByAll, "late", "You recorded absent at 07:22. Admin recorded present at 07:40."},
 		{"sick", world.ByAll, "sick", "You recorded sick at 07:22. Admin recorded present at 07:40."},
 		{"sick", "present", "late", "at 07:22. Admin recorded present at 07:40."},
-		{world.ByAll, "absent", "present not_in_class", "You recorded present at 07:22. Admin recorded absent at 07:40."},
+		{
+			world.ByAll, "absent", "present not_in_class",
+			"You recorded present at 07:22. Admin recorded absent at 07:40.",
+		},
 		{
 			"present", world.Untouched, "present not_in_class",
 			"You recorded present at 07:22. Admin recorded absent at 07:40.",
@@ -76,7 +81,9 @@ func TestContradictingAnswersAreBothKeptInEitherOrderOfArrival(t *testing.T) {
 			t.Run(fmt.Sprint(c.first, " then ", c.second, " ", order), func(t *testing.T) {
 				t.Parallel()
 				s := world.NewSchoolByRoll(t)
-				forms := []world.RollForm{s.BlankRoll(world.TeacherID, "07:22", c.first), s.BlankRoll(world.AdminID, "07:40", c.second)}
+				forms := []world.RollForm{
+					s.BlankRoll(world.TeacherID, "07:22", c.first), s.BlankRoll(world.AdminID, "07:40", c.second),
+				}
 				s.SetClock(world.Monday, "08:30")
 				world.WantAbsent(t, forms[order[0]].Save(), "kept=")
 				world.WantParts(t, forms[order[1]].Save(), "/roll-call?", "kept=4")
@@ -93,11 +100,14 @@ func TestEitherTeacherDecidesADispute(t *testing.T) {
 	t.Parallel()
 	for _, pair := range [][2]string{{"absent", world.ByAll}, {world.ByAll, "absent"}, {"sick", world.ByAll}} {
 		missed := strings.Replace(pair[0], world.ByAll, pair[1], 1)
-		for decision, who := range map[string]int{"present": world.TeacherID, "late": world.AdminID, missed: world.AdminID} {
+		for decision, who := range map[string]int{
+			"present": world.TeacherID, "late": world.AdminID, missed: world.AdminID,
+		} {
 			t.Run(fmt.Sprint(pair, " ", decision), func(t *testing.T) {
 				t.Parallel()
 				s := world.NewSchoolByRoll(t)
-				first, second := s.BlankRoll(world.TeacherID, "07:22", pair[0]), s.BlankRoll(world.AdminID, "07:40", pair[1])
+				first := s.BlankRoll(world.TeacherID, "07:22", pair[0])
+				second := s.BlankRoll(world.AdminID, "07:40", pair[1])
 				s.SetClock(world.Monday, "08:30")
 				second.Save()
 				first.Save()
@@ -121,7 +131,8 @@ func TestOtherEvidenceSettlesADispute(t *testing.T) {
 		t.Run(request, func(t *testing.T) {
 			t.Parallel()
 			s := world.NewSchoolByRoll(t)
-			first, second := s.BlankRoll(world.TeacherID, "07:22", "absent"), s.BlankRoll(world.AdminID, "07:40", world.ByAll)
+			first := s.BlankRoll(world.TeacherID, "07:22", "absent")
+			second := s.BlankRoll(world.AdminID, "07:40", world.ByAll)
 			s.SetClock(world.Monday, "08:30")
 			first.Save()
 			second.Save()
@@ -141,7 +152,9 @@ func TestAnswerThatHasSeenTheOtherIsNoDispute(t *testing.T) {
 		seen, s := world.NewSchoolByRoll(t), world.NewSchoolByRoll(t)
 		first := seen.BlankRoll(world.TeacherID, "07:20", "absent")
 		first.Save()
-		forms := []world.RollForm{first, seen.OpenRoll(world.AdminID, world.RollOfClass).Set(world.BudiID, "present").TakenAt("07:40")}
+		forms := []world.RollForm{
+			first, seen.OpenRoll(world.AdminID, world.RollOfClass).Set(world.BudiID, "present").TakenAt("07:40"),
+		}
 
 		s.SetClock(world.Monday, "08:30")
 		for _, i := range order {

@@ -38,7 +38,8 @@ func TestRollCallSkipsAndNamesAPupilWhoHasLeft(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := world.NewSchoolByRoll(t)
-			form := s.OpenRoll(world.TeacherID, "/").All().Set(world.BudiID, "absent").Set(world.CitraID, "sick").TakenAt("07:20")
+			form := s.OpenRoll(world.TeacherID, "/").All().Set(world.BudiID, "absent").Set(world.CitraID, "sick").
+				TakenAt("07:20")
 			s.SetClock(world.Monday, "09:00")
 			c.leave(s)
 
@@ -163,12 +164,16 @@ func TestStandInAcceptsASickReportForHerDayAlone(t *testing.T) {
 	for _, c := range []struct {
 		moreDays      attendance.Day
 		sentOn, state string
-	}{{0, world.Jan13, "approved"}, {1, world.Jan13, "requested"}, {0, world.Jan15, "requested"}, {1, world.Jan15, "requested"}} {
+	}{
+		{0, world.Jan13, "approved"}, {1, world.Jan13, "requested"}, {0, world.Jan15, "requested"},
+		{1, world.Jan15, "requested"},
+	} {
 		s := world.NewSmallSchool(t, false)
 		s.Node.SetUp(s.T, settings.Gate.Put(false))
 		s.Want(s.NameBayu(world.AdminID, `"first":"2027-01-13"`), http.StatusCreated, "")
 		s.ReportSick(world.BudiID, c.moreDays)
-		if page := s.Page(world.TheSubstitute, world.RollOfClass); strings.Contains(page, "fever") != (c.moreDays == 0) {
+		if page := s.Page(world.TheSubstitute, world.RollOfClass); strings.Contains(page,
+			"fever") != (c.moreDays == 0) {
 			t.Errorf("she must read only a report that lies within her days: %s", world.WordsOf(page))
 		}
 		form := s.OpenRoll(world.TheSubstitute, world.RollOfClass).Set(world.AniID, "present")

@@ -58,7 +58,9 @@ func TestLateRollCallKeepsItsDayAndGivesWayToNewerAnswers(t *testing.T) {
 		"a refusal after sick":     {"sick", refused, "absent", true},
 		"a permit after all":       {"", permit, "present", false},
 	} {
-		for _, arrives := range [][2]string{{world.Monday, "09:30"}, {world.Monday, "19:00"}, {world.Tuesday, "07:05"}} {
+		for _, arrives := range [][2]string{
+			{world.Monday, "09:30"}, {world.Monday, "19:00"}, {world.Tuesday, "07:05"},
+		} {
 			t.Run(name+", sent "+arrives[1], func(t *testing.T) {
 				t.Parallel()
 				s := world.NewSchoolByRoll(t)
@@ -139,7 +141,8 @@ func TestRowThatWasChangedWhileTheRollCallWaitedCountsFromThen(t *testing.T) {
 	first.Values.Set("was.3", "present"+changedAt)
 	first.Values.Set("was.4", "present"+changedAt)
 	s.SetClock(world.Monday, "08:00")
-	s.Must(world.AdminID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","marks":[{"user_id":4,"code":"present"}]}`)
+	s.Must(world.AdminID, "POST /roll-calls",
+		`{"group_id":1,"date":"2026-11-23","marks":[{"user_id":4,"code":"present"}]}`)
 
 	s.SetClock(world.Monday, "13:00")
 	first.Save()
@@ -166,7 +169,8 @@ func TestBlankFormOverAStoredRollCallChangesOnlyItsAnswers(t *testing.T) {
 
 	// A phone that does not know of the roll call marks all but Budi absent, so the server asks for confirmation.
 	misses := blank.Set(world.AniID, "absent").Set(world.CitraID, "absent").Set(world.BudiID, "late")
-	s.WantPage(s.PostForm(world.TeacherID, world.RollOfClass, misses.Values.Encode()), http.StatusOK, "Banyak yang belum dicentang")
+	s.WantPage(s.PostForm(world.TeacherID, world.RollOfClass, misses.Values.Encode()), http.StatusOK,
+		"Banyak yang belum dicentang")
 
 	// One that knows of it sends the other rows without a reason.
 	misses.Values.Del("why.3")
@@ -277,7 +281,8 @@ func TestHasComeIsLateOnlyAfterTheTolerance(t *testing.T) {
 		came := url.Values{"user_id": {"4"}, "date": {world.Monday}, "session": {"0"}}
 		s.Form(world.TeacherID, "/groups/1/arrivals", came.Encode(), http.StatusNoContent)
 		s.SetClock(world.Monday, "09:00")
-		s.Form(world.TeacherID, "/groups/1/arrivals", came.Encode(), http.StatusNoContent) // A second tap changes nothing.
+		// A second tap changes nothing.
+		s.Form(world.TeacherID, "/groups/1/arrivals", came.Encode(), http.StatusNoContent)
 		s.WantClass(world.Monday, "present, "+want+", absent")
 	}
 }

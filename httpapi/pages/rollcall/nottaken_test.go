@@ -108,7 +108,9 @@ func TestDayWithoutAnyRecordRaisesNobodysRisk(t *testing.T) {
 	t.Parallel()
 	for dark := range 5 {
 		random := rand.New(rand.NewPCG(uint64(dark), 0))
-		s := world.NewWeekWithout(t, func(pupil, day int) bool { return day == dark || random.IntN(world.WeekSize+2) > pupil+3 })
+		s := world.NewWeekWithout(t, func(pupil, day int) bool {
+			return day == dark || random.IntN(world.WeekSize+2) > pupil+3
+		})
 		got := readRiskFigures(s)
 
 		holiday := fmt.Sprintf(`{"name":"Libur","first":"%s","kind":"off"}`, world.WeekStart+attendance.Day(dark))
@@ -133,7 +135,8 @@ func TestPagesFilesAndAPIAgreeOnUnknownAttendanceCodes(t *testing.T) {
 		screen := world.CellsOf(s.Page(world.TeacherID, "/recap?"+world.November))
 		file := s.CSVOf("GET /recap?" + world.November)
 		api, risks := s.Sheet(world.November), readRiskFigures(s)
-		cells, err := s.Workbook(s.Must(world.AdminID, "GET /recap?format=xlsx&"+world.November, "").Bytes).GetRows("X-3")
+		cells, err := s.Workbook(s.Must(world.AdminID, "GET /recap?format=xlsx&"+world.November, "").Bytes).
+			GetRows("X-3")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -200,7 +203,8 @@ func TestReportsNameTheDaysThatAreNotTaken(t *testing.T) {
 		}
 	}
 	const listed = `"not_taken":[{"date":"2026-11-24","session":1}]`
-	if body := string(s.Must(world.AdminID, "GET /recap?"+world.November, "").Bytes); strings.Count(body, listed) != world.WeekSize+1 {
+	if body := string(s.Must(world.AdminID, "GET /recap?"+world.November, "").Bytes); strings.Count(body,
+		listed) != world.WeekSize+1 {
 		t.Errorf("the sheet and each row should list the session: %s", body)
 	}
 }
@@ -314,7 +318,8 @@ func TestEvacuationListNamesThePupilsOfAClassThatIsNotTaken(t *testing.T) {
 	s.Node.SetUpAll(t, world.CorrectedTo(attendance.Present, 0, 1), world.CorrectedTo(attendance.Absent, 1, 1))
 
 	page := s.Page(world.AdminID, "/desk/inside")
-	world.WantParts(t, world.WordsOf(page), "1 person is at school", "Siswa 0", "Not known (9)", "Ani", "Siswa 2", "Siswa 7")
+	world.WantParts(t, world.WordsOf(page), "1 person is at school", "Siswa 0", "Not known (9)", "Ani", "Siswa 2",
+		"Siswa 7")
 	world.WantAbsent(t, page, "Siswa 1")
 }
 

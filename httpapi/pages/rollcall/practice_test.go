@@ -30,7 +30,8 @@ func TestTeacherSeesHerClassAndPractisesBeforeItsFirstDay(t *testing.T) {
 	world.WantParts(t, s.Page(world.TeacherID, "/groups/3"), practice, "Ani", "Budi")
 	world.WantParts(t, s.Page(world.AdminID, "/groups/3/members"), "Ani", "Budi")
 	world.WantParts(t, s.Page(world.TeacherID, "/groups/3/class-list"), "Ani", "Budi")
-	world.WantParts(t, s.Page(world.TeacherID, "/groups/3/roll-call"), "first day of the class: Monday, 30 November 2026")
+	world.WantParts(t, s.Page(world.TeacherID, "/groups/3/roll-call"),
+		"first day of the class: Monday, 30 November 2026")
 
 	done := s.Form(world.TeacherID, practice, "pick.3=on&why.3=absent&why.4=sick", http.StatusOK)
 	world.WantParts(t, world.WordsOf(string(done.Bytes)), "Budi Sakit")
@@ -42,7 +43,8 @@ func TestRollCallBeforeCountingNamesTheFirstDay(t *testing.T) {
 	t.Parallel()
 	s := world.NewRollSchool(t)
 	s.Must(world.AdminID, "PATCH /settings", `{"counts_from":"2026-11-30"}`)
-	s.WantWords(world.TeacherID, world.RollOfClass, "first day that counts: Monday, 30 November 2026. Take the roll from")
+	s.WantWords(world.TeacherID, world.RollOfClass,
+		"first day that counts: Monday, 30 November 2026. Take the roll from")
 
 	params := attendance.DefaultParams()
 	params.CountsFrom = attendance.Undecided

@@ -62,7 +62,8 @@ func wantLost(s world.School, forms ...keptForm) {
 	s.T.Helper()
 	s.WantNoProposal(func() {
 		for _, f := range forms {
-			r := s.Do(f.who, "POST", f.action, f.values.Encode(), "Content-Type", world.FormMedia, "Accept-Language", "en")
+			r := s.Do(f.who, "POST", f.action, f.values.Encode(), "Content-Type", world.FormMedia,
+				"Accept-Language", "en")
 			s.WantPage(r, http.StatusConflict, "restored from a backup")
 		}
 	})
@@ -85,7 +86,8 @@ func keptArrival(s world.School, pupil int) keptForm {
 func TestResentRollCallsGiveTheSameCodesAfterEachRestore(t *testing.T) {
 	t.Parallel()
 	lost := world.NewSchoolByRoll(t)
-	first := keptRoll(lost.OpenRoll(world.TeacherID, world.RollOfClass).All().Set(world.BudiID, "absent").Set(world.CitraID, "absent"))
+	first := keptRoll(lost.OpenRoll(world.TeacherID, world.RollOfClass).All().Set(world.BudiID, "absent").
+		Set(world.CitraID, "absent"))
 	lost.SetClock(world.Monday, "07:40")
 	arrival := keptArrival(lost, world.BudiID)
 	lost.SetClock(world.Monday, "08:00")
@@ -191,7 +193,8 @@ func TestResentLessonNeverReachesAnotherTeacherWithItsID(t *testing.T) {
 	t.Parallel()
 	lost, s := world.NewLessonSchool(t), world.NewLessonSchool(t)
 	lost.Node.SetUp(t, attendance.PutUser{Name: "Bu Dewi", Role: attendance.Teacher, Active: new(true)})
-	form := keptLesson(lost.OpenLesson(world.SubjectTeacherID, world.NewMaths).With(fmt.Sprint("for_id=", world.OtherTeacherID+1)))
+	form := keptLesson(lost.OpenLesson(world.SubjectTeacherID, world.NewMaths).
+		With(fmt.Sprint("for_id=", world.OtherTeacherID+1)))
 
 	s.SetClock(world.Monday, "11:00")
 	s.Node.SetUp(t, attendance.PutUser{Name: "Pak Eko", Role: attendance.Teacher, Active: new(true)})

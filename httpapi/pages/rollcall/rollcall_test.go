@@ -62,7 +62,8 @@ func TestUndoingPresentLeavesTheAttendanceCodeToLaterEvidence(t *testing.T) {
 	s := world.NewRollSchool(t)
 	s.OpenRoll(world.TeacherID, world.RollOfClass).All().Set(world.CitraID, "sick").Save()
 	world.WantParts(t, s.Page(world.TeacherID, "/groups/1"), "Undo") // Citra has the note of the button S.
-	form := s.OpenRoll(world.TeacherID, world.RollOfClass).Set(world.AniID, "never").Set(world.BudiID, "never").Set(world.CitraID, "present")
+	form := s.OpenRoll(world.TeacherID, world.RollOfClass).Set(world.AniID, "never").Set(world.BudiID, "never").
+		Set(world.CitraID, "present")
 	form.Confirm("Came after all? On leave: Citra.")
 	world.WantParts(t, string(s.Must(world.AdminID, "GET /notes/1", "").Bytes), `"state":"withdrawn"`)
 
@@ -192,14 +193,18 @@ func TestTwoTeachersWhoSaveAtOnceLoseNothing(t *testing.T) {
 				}
 				for _, order := range [][2]int{{0, 1}, {1, 0}} {
 					s := world.NewRollSchool(t)
-					forms := []world.RollForm{c.first(s.OpenRoll(world.TeacherID, path)), c.second(s.OpenRoll(world.AdminID, path))}
+					forms := []world.RollForm{
+						c.first(s.OpenRoll(world.TeacherID, path)), c.second(s.OpenRoll(world.AdminID, path)),
+					}
 					forms[order[0]].Save()
 					forms[order[1]].Save()
 					check(s)
 				}
 
 				s := world.NewRollSchool(t)
-				forms := []world.RollForm{c.first(s.OpenRoll(world.TeacherID, path)), c.second(s.OpenRoll(world.AdminID, path))}
+				forms := []world.RollForm{
+					c.first(s.OpenRoll(world.TeacherID, path)), c.second(s.OpenRoll(world.AdminID, path)),
+				}
 				var saves sync.WaitGroup
 				for _, form := range forms {
 					saves.Go(func() { form.Save() })
@@ -245,11 +250,14 @@ func TestRollCallOfAnEarlierDayConcernsOnlyThatDay(t *testing.T) {
 	form := s.OpenRoll(world.TeacherID, world.RollOfFriday)
 	world.WantAbsent(t, form.Values.Encode(), "was.7")
 	form.WantAnswers("ticked absent absent")
-	world.WantParts(t, form.All().Set(world.AniID, "never").Set(world.CitraID, "absent").Save(), "/groups/1?did=called_earlier")
-	world.WantParts(t, string(s.Must(world.TeacherID, "GET /roll-calls?date="+world.LastFriday, "").Bytes), `[3,5],"afterwards":true`)
+	world.WantParts(t, form.All().Set(world.AniID, "never").Set(world.CitraID, "absent").Save(),
+		"/groups/1?did=called_earlier")
+	world.WantParts(t, string(s.Must(world.TeacherID, "GET /roll-calls?date="+world.LastFriday, "").Bytes),
+		`[3,5],"afterwards":true`)
 
 	// Citra's check-in arrives later, and the time of the entry gives her no remark.
-	s.Must(world.DeviceID, "POST /checkins", strings.Replace(world.Offline("in", world.LastFriday, "06:55"), ":3,", ":5,", 1))
+	s.Must(world.DeviceID, "POST /checkins",
+		strings.Replace(world.Offline("in", world.LastFriday, "06:55"), ":3,", ":5,", 1))
 	s.WantClass(world.LastFriday, "absent corrected, present, present")
 	s.WantClass(world.Monday, "not_yet, not_yet, not_yet, not_yet")
 	s.WantWords(world.AdminID, "/desk/inside", "!Ani", "!Budi", "!Citra")
@@ -274,7 +282,8 @@ func TestRefusedRollCallSaysWhyAndKeepsItsInput(t *testing.T) {
 		s.WantWords(world.TeacherID, world.RollOfClass+"?date="+c.day, c.words, "!"+texttest.English(t, "call.all"))
 		form.Values.Set("date", c.day)
 		body := form.Values.Encode()
-		r := s.Do(world.TeacherID, "POST", world.RollOfClass, body, "Content-Type", world.FormMedia, "Accept-Language", "en")
+		r := s.Do(world.TeacherID, "POST", world.RollOfClass, body, "Content-Type", world.FormMedia,
+			"Accept-Language", "en")
 		s.WantPage(r, c.status, c.words)
 		s.RollIn(world.TeacherID, string(r.Bytes)).WantAnswers("ticked sick ticked")
 	}
@@ -294,7 +303,10 @@ func TestRollCallTurnsNoUnknownAttendanceCodeIntoAbsentBehindItsForm(t *testing.
 	}
 	lastWeek := attendance.DayRange{Since: today - 7, Until: today - 1}
 	s.Node.SetUpAll(t, attendance.PutGroup{Name: "X-3", Kind: attendance.Class},
-		attendance.Join{GroupID: 3, Users: []uint64{world.AniID, world.BudiID, world.CitraID, 7}, DayRange: lastWeek.Since.Onwards()},
+		attendance.Join{
+			GroupID: 3, Users: []uint64{world.AniID, world.BudiID, world.CitraID, 7},
+			DayRange: lastWeek.Since.Onwards(),
+		},
 		attendance.Join{GroupID: 3, Users: []uint64{8}, DayRange: lastWeek},
 		attendance.Join{GroupID: 3, Users: []uint64{world.TeacherID}, AsTeachers: true, DayRange: today.Onwards()})
 
@@ -357,19 +369,23 @@ func TestRollCallThroughTheAPILeavesOmittedPupilsAsTheyWere(t *testing.T) {
 		if got := s.DayMarks("user_id=4") + s.DayMarks("user_id=5"); got != others {
 			t.Errorf("%s has changed the others from %q to %q", names, others, got)
 		}
-		s.OpenRoll(world.TeacherID, "/").WantAnswers("absent absent absent") // The teacher still has to take the roll call.
+		// The teacher still has to take the roll call.
+		s.OpenRoll(world.TeacherID, "/").WantAnswers("absent absent absent")
 	}
 }
 
 func TestReplacingAnOldRollCallKeepsWhatItImplied(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchoolByRoll(t)
-	old := attendance.RollCall{GroupID: 1, Day: world.MustDay(t, world.Monday), Session: 1, Missing: []uint64{world.AniID}}
+	old := attendance.RollCall{
+		GroupID: 1, Day: world.MustDay(t, world.Monday), Session: 1, Missing: []uint64{world.AniID},
+	}
 	s.Node.SetUp(t, attendance.PutFact{Content: old})
 	s.SetClock(world.Monday, "08:05")
 	s.WantClass(world.Monday, "absent, absent, absent")
 
-	s.Must(world.AdminID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","marks":[{"user_id":5,"code":"sick"}]}`)
+	s.Must(world.AdminID, "POST /roll-calls",
+		`{"group_id":1,"date":"2026-11-23","marks":[{"user_id":5,"code":"sick"}]}`)
 	s.WantClass(world.Monday, "absent, absent, sick")
 }
 

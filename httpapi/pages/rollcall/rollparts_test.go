@@ -77,7 +77,9 @@ func TestRollCallOfALargeGroupIsTakenInParts(t *testing.T) {
 		t.Errorf("the last part leads to %s, want the class", next)
 	}
 	s.SetClock(world.Monday, "18:00")
-	for user, want := range map[int]string{world.BudiID: "sick", first: "present", last - 1: "present", last: "absent"} {
+	for user, want := range map[int]string{
+		world.BudiID: "sick", first: "present", last - 1: "present", last: "absent",
+	} {
 		wantCode(s, user, want)
 	}
 }
@@ -92,7 +94,8 @@ func TestPartsOfARollCallPassOverNobodyWhenTheMembersChange(t *testing.T) {
 	for user := first; user < first+397; user++ {
 		form.Values.Del(fmt.Sprint("pick.", user))
 	}
-	asked := string(s.Form(world.TeacherID, action, form.Set(first+396, "excused").Values.Encode(), http.StatusOK).Bytes)
+	asked := string(s.Form(world.TeacherID, action, form.Set(first+396, "excused").Values.Encode(), http.StatusOK).
+		Bytes)
 	form = s.RollIn(world.TeacherID, asked)
 	if got := form.Values.Get(fmt.Sprint("why.", first+396)); got != "excused" {
 		t.Fatalf("the form came back with %q for Pupil 397, want excused", got)

@@ -28,10 +28,12 @@ func TestWithoutAGateNoPupilIsAwaitedBeforeTheRollCall(t *testing.T) {
 	s.WantWords(world.TeacherID, "/people/3/days/"+world.Monday, "? Not taken")
 	s.WantWords(world.AdminID, "/dashboard", "1 roll not taken yet", "!%")
 	world.WantAbsent(t, s.Page(world.TeacherID, "/groups/1"), "wa.me")
-	world.WantAbsent(t, string(s.Must(world.AdminID, "GET /days?group_id=1&date="+world.Monday, "").Bytes), `"code":"unknown"`)
+	world.WantAbsent(t, string(s.Must(world.AdminID, "GET /days?group_id=1&date="+world.Monday, "").Bytes),
+		`"code":"unknown"`)
 
 	s.OpenRoll(world.TeacherID, world.RollOfClass).All().Set(world.AniID, "absent").Save()
-	s.WantWords(world.TeacherID, "/", "2 of 3 present", "Not at school Ani", "!"+texttest.English(t, "tallied.unknown", 1))
+	s.WantWords(world.TeacherID, "/", "2 of 3 present", "Not at school Ani",
+		"!"+texttest.English(t, "tallied.unknown", 1))
 	s.WantWords(world.AdminID, "/dashboard", "2 of 3 pupils are present")
 }
 

@@ -18,8 +18,14 @@ func TestWhoRepairsWhichDays(t *testing.T) {
 	t.Parallel()
 	days := []string{world.Jan13, world.Jan12, "2027-01-06", "2027-01-05", "2026-12-01", "2026-11-30"}
 	for isWider, rights := range map[bool]map[int]string{
-		false: {world.AdminID: "xxxxxx", world.TeacherID: "xxx...", world.TheHeadmistress: "......", world.TheSubstitute: "xx...."},
-		true:  {world.AdminID: "xxxxxx", world.TeacherID: "xxxxx.", world.TheHeadmistress: "xxxxxx", world.TheSubstitute: "xx...."},
+		false: {
+			world.AdminID: "xxxxxx", world.TeacherID: "xxx...", world.TheHeadmistress: "......",
+			world.TheSubstitute: "xx....",
+		},
+		true: {
+			world.AdminID: "xxxxxx", world.TeacherID: "xxxxx.", world.TheHeadmistress: "xxxxxx",
+			world.TheSubstitute: "xx....",
+		},
 	} {
 		s := world.NewSmallSchool(t, isWider)
 		s.Want(s.NameBayu(world.AdminID, `"first":"2027-01-12","last":"2027-01-14"`), http.StatusCreated, "")
@@ -49,11 +55,13 @@ func TestHeadOfAClubRepairsSevenDaysAndNoSignedAttendanceCode(t *testing.T) {
 
 	// The group now sets its members' hours. Its roll call has marked Ani present, and her class has signed that.
 	s.AssignHours(`"group_id":4,"replaces_class":true`, "07:00", "14:15")
-	s.Must(world.AdminID, "POST /roll-calls", `{"group_id":4,"date":"2026-12-02","marks":[{"user_id":3,"code":"present"}]}`)
+	s.Must(world.AdminID, "POST /roll-calls",
+		`{"group_id":4,"date":"2026-12-02","marks":[{"user_id":3,"code":"present"}]}`)
 	s.Must(world.AdminID, "POST /closings", `{"month":"2026-12","group_id":1}`)
 	signed := string(s.Must(world.AdminID, "GET /recap?month=2026-12&group_id=1", "").Bytes)
 	miss := `{"group_id":4,"date":"2026-12-0%d","marks":[{"user_id":3,"code":"absent"}]}`
-	s.Want(s.Send(world.TheHeadmistress, "POST /roll-calls", fmt.Sprintf(miss, 2)), http.StatusForbidden, "month_closed")
+	s.Want(s.Send(world.TheHeadmistress, "POST /roll-calls", fmt.Sprintf(miss, 2)), http.StatusForbidden,
+		"month_closed")
 	s.Send(world.TheHeadmistress, "POST /roll-calls", fmt.Sprintf(miss, 3))
 
 	letters := regexp.MustCompile(`"(codes|days|letters|fingerprint|revision)":("[^"]*"|\d+|\[[^\]]*\])`)
@@ -103,7 +111,8 @@ func TestStandInHasNothingElse(t *testing.T) {
 	if page := s.Page(world.TheSubstitute, "/dashboard"); strings.Contains(page, "X-2") {
 		t.Errorf("the overview has another class: %s", world.WordsOf(page))
 	}
-	world.WantParts(t, string(s.Must(world.TheSubstitute, "GET /days?group_id=1&date="+world.Jan13, "").Bytes), `"user_id":3`)
+	world.WantParts(t, string(s.Must(world.TheSubstitute, "GET /days?group_id=1&date="+world.Jan13, "").Bytes),
+		`"user_id":3`)
 	s.WantRequests(world.TheSubstitute, "/", "request-1: Ani reported sick 07:20 Approve")
 	s.Must(world.TheSubstitute, "POST /checkins", `{"user_id":4,"type":"in"}`)
 	for _, path := range []string{
@@ -111,7 +120,8 @@ func TestStandInHasNothingElse(t *testing.T) {
 		"/groups/1/links", "/groups/1/stand-in", "/recap?group_id=1&month=2027-01",
 		"/recap?group_id=1&view=totals&from=" + world.Jan13 + "&to=" + world.Jan13,
 		"/api/v1/days?user_id=3&date=" + world.Jan12, "/api/v1/days?user_id=5&date=" + world.Jan13, "/api/v1/notes/2",
-		"/api/v1/days?group_id=1&from=" + world.Jan12 + "&to=" + world.Jan13, "/api/v1/guardians?user_id=3", "/api/v1/users/3",
+		"/api/v1/days?group_id=1&from=" + world.Jan12 + "&to=" + world.Jan13, "/api/v1/guardians?user_id=3",
+		"/api/v1/users/3",
 		"/api/v1/duties",
 	} {
 		if r := s.Get(world.TheSubstitute, path); r.StatusCode != http.StatusForbidden {
@@ -134,7 +144,8 @@ func TestPhoneOfAStandInSendsItsRollCallLater(t *testing.T) {
 		other := roll.Sure()
 		other.Values.Set("date", day)
 		other.Values.Del("key")
-		return s.Do(world.TheSubstitute, "POST", world.RollOfClass, other.Values.Encode(), "Content-Type", world.FormMedia)
+		return s.Do(world.TheSubstitute, "POST", world.RollOfClass, other.Values.Encode(), "Content-Type",
+			world.FormMedia)
 	}
 
 	s.SetClock(world.Jan15, "07:20")
@@ -168,8 +179,10 @@ func TestStandInNeedsATeacherAClassAndAnEnd(t *testing.T) {
 		}
 	}
 
-	s.Form(world.AdminID, "/admin/duties", "user_id=8&kind=stand_in&group_id=&first="+world.Jan13, http.StatusBadRequest)
-	s.Form(world.AdminID, "/admin/duties", "user_id=8&kind=stand_in&group_id=1&last=&first="+world.Jan13, http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/duties", "user_id=8&kind=stand_in&group_id=&first="+world.Jan13,
+		http.StatusBadRequest)
+	s.Form(world.AdminID, "/admin/duties", "user_id=8&kind=stand_in&group_id=1&last=&first="+world.Jan13,
+		http.StatusSeeOther)
 	world.WantParts(t, string(s.Must(world.AdminID, "GET /duties/2", "").Bytes), `"last":"2027-01-13"`, `"named_by":1`)
 }
 
@@ -191,7 +204,8 @@ func TestPrincipalNamesStandInsWithTheApproval(t *testing.T) {
 	s.Must(world.AdminID, "POST /groups", `{"name":"X-3","kind":"class","teachers":[2]}`)
 	s.Must(world.TheOtherTeacher, "POST /checkins", `{"type":"in"}`)
 	s.Must(world.TeacherID, "POST /notes", `{"first":"2027-01-13","last":"2027-01-14","code":"sick"}`)
-	path := html.UnescapeString(standInLink.FindStringSubmatch(s.Page(world.TheHeadmistress, "/people/2/days/"+world.Jan13))[1])
+	path := html.UnescapeString(standInLink.FindStringSubmatch(s.Page(world.TheHeadmistress,
+		"/people/2/days/"+world.Jan13))[1])
 	s.WantWords(world.TheHeadmistress, path, "Who takes the roll for X-1?",
 		"Lina Present 07:20 · teacher of X-2 Bayu Not seen yet · no class", "Approve and assign")
 
@@ -217,11 +231,14 @@ func TestStandInsCoverOnlyTheDaysOfTheLeave(t *testing.T) {
 	t.Parallel()
 	s := world.NewSmallSchool(t, true)
 	s.Form(world.TeacherID, "/history", world.Tiles("excused", world.Jan13, world.Jan15), http.StatusSeeOther)
-	path := html.UnescapeString(standInLink.FindStringSubmatch(s.Page(world.TheHeadmistress, "/people/2/days/"+world.Jan13))[1])
-	world.WantParts(t, s.Page(world.TheHeadmistress, path), `name="first" value="`+world.Jan13, `name="last" value="`+world.Jan13)
+	path := html.UnescapeString(standInLink.FindStringSubmatch(s.Page(world.TheHeadmistress,
+		"/people/2/days/"+world.Jan13))[1])
+	world.WantParts(t, s.Page(world.TheHeadmistress, path), `name="first" value="`+world.Jan13,
+		`name="last" value="`+world.Jan13)
 
 	second := chooseStandIn(s, path, "user_id=8")
-	world.WantParts(t, s.Page(world.TheHeadmistress, second), `name="first" value="`+world.Jan15, `name="last" value="`+world.Jan15)
+	world.WantParts(t, s.Page(world.TheHeadmistress, second), `name="first" value="`+world.Jan15,
+		`name="last" value="`+world.Jan15)
 	last := chooseStandIn(s, second, "user_id=8")
 	if !strings.HasPrefix(last, "/people/2/days/"+world.Jan13+"?did=stand_in&") {
 		t.Errorf("the last day leads to %s", last)

@@ -43,7 +43,8 @@ func TestTeacherIsAskedForTheDaysThatSheCanEnter(t *testing.T) {
 		s.WantWords(world.TeacherID, path, "No roll for Monday X-1 · 23 Nov 2026 Take the roll", "17 Nov",
 			"!16 Nov", "!22 Nov", "!"+texttest.English(t, "untaken.today"), "!X-2",
 			"!"+texttest.Phrase(t, "untaken.ask", "Was there school"))
-		if !strings.Contains(s.Page(world.TeacherID, path), `href="/groups/1/roll-call?date=2026-11-23&amp;session=1"`) {
+		if !strings.Contains(s.Page(world.TeacherID, path),
+			`href="/groups/1/roll-call?date=2026-11-23&amp;session=1"`) {
 			t.Errorf("%s has no link to Monday's roll", path)
 		}
 	}
@@ -58,13 +59,15 @@ func TestTeacherIsAskedForTheDaysThatSheCanEnter(t *testing.T) {
 	s.CallRoll(1, world.Tuesday)
 	s.WantWords(world.TeacherID, "/", "!"+texttest.English(t, "untaken.day", "Monday"),
 		"!"+texttest.English(t, "untaken.today"), "No roll for Saturday")
-	s.WantWords(world.AdminID, "/dashboard/board", "No roll yet for X-2", "!"+texttest.English(t, "board.untaken", "X-1"))
+	s.WantWords(world.AdminID, "/dashboard/board", "No roll yet for X-2",
+		"!"+texttest.English(t, "board.untaken", "X-1"))
 }
 
 func TestHolidayThatWasNotEnteredIsOneQuestion(t *testing.T) {
 	t.Parallel()
 	s := newDarkSchool(t, "2026-11-02")
-	s.WantWords(world.AdminID, "/admin", "Was there school on these days? Monday, 2 November 2026 – Monday, 23 November 2026",
+	s.WantWords(world.AdminID, "/admin",
+		"Was there school on these days? Monday, 2 November 2026 – Monday, 23 November 2026",
 		"!"+texttest.English(t, "hub.untaken"))
 
 	// The last day was one without power.
@@ -92,7 +95,8 @@ func TestAnswerNeverMakesADayOffOfADayThatWasTaken(t *testing.T) {
 	s.WantPage(answerQuestion(s, "no", "2026-11-19", world.Monday), http.StatusConflict, "Tidak ada yang disimpan")
 	s.WantPage(answerQuestion(s, "no", world.Tuesday, world.Tuesday), http.StatusConflict)
 	s.WantPage(answerQuestion(s, "yes", world.Monday, world.Friday), http.StatusConflict)
-	s.WantPage(answerQuestion(s, "no", world.Monday, world.LastFriday), http.StatusBadRequest, "Tidak ada yang disimpan")
+	s.WantPage(answerQuestion(s, "no", world.Monday, world.LastFriday), http.StatusBadRequest,
+		"Tidak ada yang disimpan")
 	s.WantPage(answerQuestion(s, "perhaps", world.Monday, world.Monday), http.StatusBadRequest)
 	s.WantCount("special-days", 0)
 }
@@ -137,7 +141,9 @@ func TestUnknownDayCountsAgainstNoChildOnTheParentsPage(t *testing.T) {
 	s.Must(world.AdminID, "POST /roll-calls", `{"group_id":1,"date":"`+world.Tuesday+`","missing":[]}`)
 	mother.Open(world.AnisPage, http.StatusOK, "Absent –", "20 days have a “?”")
 
-	roll := attendance.RollCall{GroupID: 1, Day: world.MustDay(t, world.Tuesday), Session: 1, Missing: []uint64{world.AniID}}
+	roll := attendance.RollCall{
+		GroupID: 1, Day: world.MustDay(t, world.Tuesday), Session: 1, Missing: []uint64{world.AniID},
+	}
 	s.Node.SetUp(t, attendance.PutFact{Content: roll})
 	mother.Open(world.AnisPage, http.StatusOK, "Absent 1", "19 days have a “?”")
 }

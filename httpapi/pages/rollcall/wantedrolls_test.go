@@ -80,7 +80,9 @@ func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {
 	s.WantWords(world.PrincipalID, "/dashboard/board", "1 of 2 rolls taken", "!%")
 
 	s.Node.SetUp(t, attendance.PutFact{Content: attendance.SpecialDay{
-		Name: "Libur", Dates: attendance.Dates{First: world.MustDay(t, world.Tuesday), Last: world.MustDay(t, world.Tuesday)},
+		Name: "Libur", Dates: attendance.Dates{
+			First: world.MustDay(t, world.Tuesday), Last: world.MustDay(t, world.Tuesday),
+		},
 	}})
 	s.SetClock(world.Tuesday, "07:12")
 	s.WantWords(world.PrincipalID, "/dashboard/board", "No school today Libur",
@@ -96,7 +98,8 @@ func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {
 		"!"+texttest.Phrase(t, "code.unknown", "taken"), "!"+texttest.Phrase(t, "untaken.day", "No roll"),
 		"!"+texttest.Phrase(t, "board.staff.unknown", "No staff attendance"),
 		"!"+texttest.Phrase(t, "tallied.unknown", "not marked"), "!"+texttest.Phrase(t, "tallied.arrived", "arrived"))
-	s.WantWords(world.TeacherID, "/groups/1", "does not count yet", "!"+texttest.Phrase(t, "tallied.arrived", "arrived"))
+	s.WantWords(world.TeacherID, "/groups/1", "does not count yet",
+		"!"+texttest.Phrase(t, "tallied.arrived", "arrived"))
 }
 
 func TestFirstLessonOfTheWholeClassCountsAsItsRollCall(t *testing.T) {
@@ -186,7 +189,8 @@ func TestOverviewFoldsManyClassesAndShowsTheStaffOnlyIfWanted(t *testing.T) {
 		s.AddPupil(fmt.Sprint("Siswa ", i), 4+i, world.Monday)
 	}
 	s.Must(world.SariID, "POST /checkins", `{"type":"in"}`)
-	s.WantWords(world.PrincipalID, "/dashboard", "Roll not taken yet 6", "Show 3 more", "1 of 3 staff present 2 not marked")
+	s.WantWords(world.PrincipalID, "/dashboard", "Roll not taken yet 6", "Show 3 more",
+		"1 of 3 staff present 2 not marked")
 
 	s.Node.SetUp(t, settings.StaffAttendance.Put(false))
 	s.WantWords(world.PrincipalID, "/dashboard", "!"+texttest.Phrase(t, "board.staff", "staff present"))
@@ -200,7 +204,8 @@ func TestOverviewOffersAStandInWithoutLeaveAndNamesASickOne(t *testing.T) {
 		s.SetClock(world.Monday, "08:30")
 		world.WantParts(t, s.Page(world.PrincipalID, "/dashboard"), `aria-label="Choose a stand-in: X-1"`)
 
-		s.Form(world.PrincipalID, "/groups/1/stand-in", "user_id=7&first="+world.Monday+"&last="+world.Monday, http.StatusSeeOther)
+		s.Form(world.PrincipalID, "/groups/1/stand-in", "user_id=7&first="+world.Monday+"&last="+world.Monday,
+			http.StatusSeeOther)
 		s.WantWords(world.PrincipalID, "/dashboard", "Stand-in: Sari Take Change the stand-in")
 
 		s.RequestLeave(world.SariID, "code=sick&first="+world.Monday)

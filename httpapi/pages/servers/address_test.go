@@ -128,7 +128,8 @@ func TestCertificateNearItsEndIsAWarning(t *testing.T) {
 		valid := domain.Validity{From: until.AddDate(0, 0, -90), Until: until}
 		for _, served := range []domain.Served{{File: valid}, {Managed: true, Ordered: valid}} {
 			serve(served)
-			if got := regexp.MustCompile(`certificate_end\w+`).FindString(s.Page(world.AdminID, "/admin")); got != want {
+			if got := regexp.MustCompile(`certificate_end\w+`).
+				FindString(s.Page(world.AdminID, "/admin")); got != want {
 				t.Errorf("%d days left: warning %q, want %q", days, got, want)
 			}
 		}
@@ -139,7 +140,8 @@ func TestGuestGetsTheCACertificate(t *testing.T) {
 	t.Parallel()
 	s, serve := newServingSchool(t)
 	page := s.Page(0, "/certificate")
-	world.WantParts(t, page, "AB CD", "http://192.168.1.5:8080/certificate", "Android", "iPhone", `<path d="M4 4h7v1h-7z`)
+	world.WantParts(t, page, "AB CD", "http://192.168.1.5:8080/certificate", "Android", "iPhone",
+		`<path d="M4 4h7v1h-7z`)
 	if strings.Contains(page, "data-poll") {
 		t.Error("the page polls over plain HTTP")
 	}
@@ -197,10 +199,12 @@ func TestPagesBehindAProxyHaveItsAddressAndNoOwnCertificate(t *testing.T) {
 	served.Proxy = "https://smp1.yayasan.test"
 	serve(served)
 	for _, path := range []string{"/admin/address", "/admin/address/authority", "/certificate"} {
-		world.WantNone(t, s.Page(world.AdminID, path), "192.168.1.5", `href="/certificate"`, "hadir.crt", `name="domain"`,
+		world.WantNone(t, s.Page(world.AdminID, path), "192.168.1.5", `href="/certificate"`, "hadir.crt",
+			`name="domain"`,
 			"AB CD", "K7Q2ZD")
 	}
-	world.WantParts(t, s.Page(world.AdminID, "/admin/address"), `href="`+served.Proxy+`"`, "A proxy in front of this server")
+	world.WantParts(t, s.Page(world.AdminID, "/admin/address"), `href="`+served.Proxy+`"`,
+		"A proxy in front of this server")
 	r := s.Do(world.AdminID, "POST", "/admin/tokens", "name=Gerbang&scope="+attendance.KioskScope.String(),
 		"Content-Type", world.FormMedia)
 	world.WantParts(t, string(r.Bytes), served.Proxy+"/kiosk")

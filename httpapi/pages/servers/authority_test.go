@@ -31,7 +31,8 @@ func TestCAIsReplacedOnlyWithThePassword(t *testing.T) {
 	}
 
 	next := s.Form(world.AdminID, authorityPage, confirmed, http.StatusSeeOther).Header.Get("Location")
-	world.WantParts(t, s.Page(world.AdminID, next), "The certificate is replaced", "http://192.168.1.5:8080/certificate")
+	world.WantParts(t, s.Page(world.AdminID, next), "The certificate is replaced",
+		"http://192.168.1.5:8080/certificate")
 	world.WantParts(t, s.Page(world.AdminID, "/admin/audit"), event)
 
 	serve(domain.Served{})
@@ -89,7 +90,8 @@ func TestFirstPageListsWhatToRepeatAfterEachRestore(t *testing.T) {
 		"parents' links", "certificate", "erasing", "deactivating", "devices", "printed cards")
 	s.Form(world.AdminID, "/admin/checklist/gate", "gate=no", http.StatusSeeOther)
 	s.WantWords(world.AdminID, "/admin", "parents' links", "!"+texttest.Phrase(t, "restored.cards", "printed cards"))
-	world.WantParts(t, s.Page(world.AdminID, "/admin/restored"), `href="/admin/address"`, `action="/admin/restored/done"`)
+	world.WantParts(t, s.Page(world.AdminID, "/admin/restored"), `href="/admin/address"`,
+		`action="/admin/restored/done"`)
 
 	s.Form(world.AdminID, "/admin/restored/done", "", http.StatusSeeOther)
 	wantReminder("after the tasks", false)

@@ -75,7 +75,8 @@ func TestBackupsPageSaysWhatToDo(t *testing.T) {
 		k.Set(nil, second)
 		w.EnglishPage(world.BackupsPage, "needs attention", advice)
 		k.Set(fault, good)
-		w.WantPage(w.EnglishForm(world.BackupsPage+"/folder", "node=n1&dir=/typed"), http.StatusConflict, advice, `"/typed"`)
+		w.WantPage(w.EnglishForm(world.BackupsPage+"/folder", "node=n1&dir=/typed"), http.StatusConflict, advice,
+			`"/typed"`)
 	}
 }
 
@@ -161,7 +162,9 @@ func TestActionsOnBackupsAreAudited(t *testing.T) {
 		}
 	}
 	download()
-	want := []string{"backup.started", "backup.folder n2 /mnt/usb", "backup.folder n2", "backup.taken n2 " + world.BackupName}
+	want := []string{
+		"backup.started", "backup.folder n2 /mnt/usb", "backup.folder n2", "backup.taken n2 " + world.BackupName,
+	}
 	if got := audited(w); !slices.Equal(got, want) || len(k.Actions) != len(want) {
 		t.Errorf("audited %q, done %q", got, k.Actions)
 	}
@@ -178,7 +181,8 @@ func TestRecoverySheetNeedsThePasswordAndIsAudited(t *testing.T) {
 	const sheet, group, right = world.BackupsPage + "/sheet", "40R47", "current_password=" + world.TestPassword
 	world.WantAbsent(t, w.EnglishPage(sheet, "enter your password once more"), group)
 	refused := []world.Reply{
-		w.EnglishForm(sheet, ""), w.EnglishForm(sheet, "current_password=wrong"), w.PostForm(world.TeacherID, sheet, right),
+		w.EnglishForm(sheet, ""), w.EnglishForm(sheet, "current_password=wrong"),
+		w.PostForm(world.TeacherID, sheet, right),
 	}
 	w.Node.Set(func(n *world.FakeNode) { n.ProposeErr = cluster.ErrNoLeader })
 	refused = append(refused, w.EnglishForm(sheet, right))

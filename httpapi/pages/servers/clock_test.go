@@ -277,7 +277,9 @@ func TestSearchFindsCheckInsAndRollCallsOfAnyYear(t *testing.T) {
 	propose(attendance.PutFact{Content: call})
 	s.Clock.Advance(400 * 24 * time.Hour)
 	propose(attendance.BeginDay{})
-	world.PostPage(s.World, s.Admin, "/sign-in", url.Values{"login": {world.Emails[world.AdminID]}, "password": {world.TestPassword}})
+	world.PostPage(s.World, s.Admin, "/sign-in", url.Values{
+		"login": {world.Emails[world.AdminID]}, "password": {world.TestPassword},
+	})
 
 	_, page := send(s, "/admin/clock/suggest", "dated_from", "2026-11-23T06:58", "dated_until", "2026-11-23T07:30")
 	world.WantParts(t, page, "1 check-in may have a wrong time", "Roll calls: ", "right time is not known")

@@ -62,7 +62,8 @@ func TestFileOfASilentNodeIsNotHealthy(t *testing.T) {
 	t.Parallel()
 	w := world.New(t, func(c *httpapi.Config) { c.Exports = &fileExports{} })
 	w.WantMenuRow("/admin/settings", "/admin/export", "warn: The database copy on n2 is unknown")
-	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/admin/queue?lang=en"), http.StatusOK, "n2, n3"), "Nothing has failed")
+	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/admin/queue?lang=en"), http.StatusOK, "n2, n3"),
+		"Nothing has failed")
 }
 
 func TestFormActsOnTheFileThatItNames(t *testing.T) {
@@ -70,7 +71,8 @@ func TestFormActsOnTheFileThatItNames(t *testing.T) {
 	w, n1, n2 := withFiles(t)
 	form := "target=" + url.QueryEscape(fileTarget) + "&node="
 	w.WantDone(w.PostForm(world.AdminID, "/admin/queue/parked", form+"n2&seq=7"), "/admin/queue", "retried")
-	w.WantPage(w.PostForm(world.AdminID, "/admin/export/act", form+"n2&act=verify"), http.StatusOK, "<code>sqlite:///d/n2.db")
+	w.WantPage(w.PostForm(world.AdminID, "/admin/export/act", form+"n2&act=verify"), http.StatusOK,
+		"<code>sqlite:///d/n2.db")
 	w.WantDone(w.PostForm(world.AdminID, "/admin/export/act", form+"n2&act=empty"), "/admin/export", "export_empty")
 	want := []string{"retry " + fileTarget + " [7]", "verify " + fileTarget, "reset " + fileTarget + ` "empty"`}
 	if !slices.Equal(n2.Calls, want) || len(n1.Calls) > 0 {

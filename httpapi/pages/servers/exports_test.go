@@ -27,8 +27,10 @@ func TestExportStatus(t *testing.T) {
 	metrics := string(w.Get(world.AdminID, "/metrics").Bytes)
 	for _, line := range []string{
 		`hadir_export_lag_events{target="` + world.CopyName + `"} 2`, `hadir_export_lag_seconds{target="` + world.CopyName + `"} 1.5`,
-		`hadir_export_watermark{target="` + world.CopyName + `"} 40`, `hadir_export_parked{target="` + world.CopyName + `"} 1`,
-		`hadir_export_connected{target="` + world.CopyName + `"} 1`, `hadir_export_running{target="` + world.CopyName + `"} 0`,
+		`hadir_export_watermark{target="` + world.CopyName + `"} 40`,
+		`hadir_export_parked{target="` + world.CopyName + `"} 1`,
+		`hadir_export_connected{target="` + world.CopyName + `"} 1`,
+		`hadir_export_running{target="` + world.CopyName + `"} 0`,
 		`hadir_export_events_total{target="` + world.CopyName + `"} 40`, `hadir_export_batches_total{target="` + world.CopyName + `"} 3`,
 	} {
 		if !strings.Contains(metrics, line+"\n") {
@@ -49,10 +51,13 @@ func TestExportProblems(t *testing.T) {
 		{report.ErrUnknownTarget, 404, "not_found"}, {fmt.Errorf("%w: connection refused", report.ErrTarget), 503, "target_unavailable"},
 	} {
 		f.Fails = errors.Join(tc.err)
-		w.Want(w.Do(world.AdminID, "POST", "/api/v1/export/reset", `{"target":"`+world.CopyName+`"}`), tc.status, tc.code)
+		w.Want(w.Do(world.AdminID, "POST", "/api/v1/export/reset", `{"target":"`+world.CopyName+`"}`), tc.status,
+			tc.code)
 	}
-	w.Want(w.Do(world.AdminID, "POST", "/api/v1/export/verify", `{"target":"`+world.CopyName+`"}`), 503, "target_unavailable")
-	w.Want(w.Do(world.AdminID, "POST", "/api/v1/export/retry", `{"target":"`+world.CopyName+`"}`), 503, "target_unavailable")
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/export/verify", `{"target":"`+world.CopyName+`"}`), 503,
+		"target_unavailable")
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/export/retry", `{"target":"`+world.CopyName+`"}`), 503,
+		"target_unavailable")
 }
 
 func TestOneVerificationAtATime(t *testing.T) {
@@ -62,7 +67,8 @@ func TestOneVerificationAtATime(t *testing.T) {
 	token := w.TokenOf(world.AdminID)
 	first := make(chan int)
 	go func() {
-		r, err := http.NewRequest("POST", w.URL+"/api/v1/export/verify", strings.NewReader(`{"target":"`+world.CopyName+`"}`))
+		r, err := http.NewRequest("POST", w.URL+"/api/v1/export/verify",
+			strings.NewReader(`{"target":"`+world.CopyName+`"}`))
 		if err == nil {
 			r.Header.Set("Authorization", "Bearer "+token)
 			r.Header.Set("Content-Type", "application/json")
@@ -76,7 +82,8 @@ func TestOneVerificationAtATime(t *testing.T) {
 		first <- 0
 	}()
 	<-f.Started
-	w.Want(w.Do(world.AdminID, "POST", "/api/v1/export/verify", `{"target":"`+world.CopyName+`"}`), http.StatusConflict, "busy")
+	w.Want(w.Do(world.AdminID, "POST", "/api/v1/export/verify", `{"target":"`+world.CopyName+`"}`), http.StatusConflict,
+		"busy")
 	close(f.Hold)
 	if got := <-first; got != http.StatusOK {
 		t.Errorf("the first one: %d", got)
@@ -95,7 +102,8 @@ func (*removedWebhook) Status(context.Context) ([]report.Status, error) {
 func TestRemovedWebhookIsShownAndRetired(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t, func(c *httpapi.Config) { c.Exports = &removedWebhook{} })
-	world.WantParts(t, string(s.Must(world.AdminID, "GET /export", "").Bytes), `"target":"webhook:old"`, `"kind":"webhook"`)
+	world.WantParts(t, string(s.Must(world.AdminID, "GET /export", "").Bytes), `"target":"webhook:old"`,
+		`"kind":"webhook"`)
 	for _, path := range []string{"/admin/params", "/admin/queue"} {
 		world.WantParts(t, s.Page(world.AdminID, path), "Old school years are kept", "webhook:old")
 	}

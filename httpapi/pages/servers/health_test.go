@@ -23,8 +23,10 @@ func TestHealth(t *testing.T) {
 		if r := w.Get(0, prefix+"/healthz"); r.StatusCode != http.StatusOK || string(r.Bytes) != "ok\n" {
 			t.Errorf("healthz: %d %s", r.StatusCode, r.Bytes)
 		}
-		if r := w.Get(0, prefix+"/readyz?decide"); r.StatusCode != http.StatusOK || strings.Contains(string(r.Bytes), "[-]") ||
-			!strings.Contains(string(r.Bytes), "[+]raft leader known\n") || !strings.Contains(string(r.Bytes), "[+]quorum reachable\n") {
+		if r := w.Get(0, prefix+"/readyz?decide"); r.StatusCode != http.StatusOK ||
+			strings.Contains(string(r.Bytes), "[-]") ||
+			!strings.Contains(string(r.Bytes), "[+]raft leader known\n") ||
+			!strings.Contains(string(r.Bytes), "[+]quorum reachable\n") {
 			t.Errorf("readyz: %d %s", r.StatusCode, r.Bytes)
 		}
 	}
@@ -35,7 +37,8 @@ func TestHealth(t *testing.T) {
 		"[-]not shutting down":   func(s *cluster.Status) { s.Nodes[0].State = cluster.Stopping },
 	} {
 		w.Node.Set(func(n *world.FakeNode) { n.EditStatus = change })
-		if r := w.Get(0, "/readyz"); r.StatusCode != http.StatusServiceUnavailable || !strings.Contains(string(r.Bytes), line) {
+		if r := w.Get(0, "/readyz"); r.StatusCode != http.StatusServiceUnavailable ||
+			!strings.Contains(string(r.Bytes), line) {
 			t.Errorf("%s: %d %s", line, r.StatusCode, r.Bytes)
 		}
 	}
@@ -43,7 +46,8 @@ func TestHealth(t *testing.T) {
 	if r := w.Get(0, "/readyz"); r.StatusCode != http.StatusOK {
 		t.Errorf("readyz: %d %s", r.StatusCode, r.Bytes)
 	}
-	if r := w.Get(0, "/readyz?decide"); r.StatusCode != http.StatusServiceUnavailable || !strings.Contains(string(r.Bytes), "[-]quorum reachable") {
+	if r := w.Get(0, "/readyz?decide"); r.StatusCode != http.StatusServiceUnavailable ||
+		!strings.Contains(string(r.Bytes), "[-]quorum reachable") {
 		t.Errorf("readyz?decide: %d %s", r.StatusCode, r.Bytes)
 	}
 }
@@ -101,7 +105,9 @@ func TestStallIsReported(t *testing.T) {
 	t.Parallel()
 	w := world.New(t, func(c *httpapi.Config) { c.MetricsAllow = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
 	b := w.Browser()
-	world.PostPage(w, b, "/sign-in", url.Values{"login": {world.Emails[world.AdminID]}, "password": {world.TestPassword}})
+	world.PostPage(w, b, "/sign-in", url.Values{
+		"login": {world.Emails[world.AdminID]}, "password": {world.TestPassword},
+	})
 	for _, c := range []struct {
 		node           int // n1 answers, n2 leads
 		stall          cluster.Stall
@@ -140,7 +146,9 @@ func TestDamageIsReported(t *testing.T) {
 	t.Parallel()
 	w := world.New(t, func(c *httpapi.Config) { c.MetricsAllow = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
 	b := w.Browser()
-	world.PostPage(w, b, "/sign-in", url.Values{"login": {world.Emails[world.AdminID]}, "password": {world.TestPassword}})
+	world.PostPage(w, b, "/sign-in", url.Values{
+		"login": {world.Emails[world.AdminID]}, "password": {world.TestPassword},
+	})
 	world.WantParts(t, string(w.Get(0, "/metrics").Bytes), "hadir_damaged 0")
 	w.Node.Set(func(n *world.FakeNode) { n.EditStatus = func(s *cluster.Status) { s.Nodes[0].Damaged = true } })
 

@@ -33,7 +33,8 @@ func TestPagesSayThatCheckInsMayBeMissing(t *testing.T) {
 				}
 			}
 			for _, path := range []string{
-				"/groups/1", "/desk", "/desk/inside", "/dashboard", "/people/3/days/" + world.Monday, "/history", "/recap",
+				"/groups/1", "/desk", "/desk/inside", "/dashboard", "/people/3/days/" + world.Monday, "/history",
+				"/recap",
 				"/records", "/pulse",
 			} {
 				check(path, s.Page(world.TeacherID, path+"?lang="+lang))
@@ -142,7 +143,8 @@ func TestTimeCorrectionMakesOnlyItsDaysIncomplete(t *testing.T) {
 			}
 		}
 		for _, path := range []string{
-			"/days?" + dates, "/recap?" + world.November, "/timesheets?" + dates, "/at-risk?" + dates, "/weeks?" + dates,
+			"/days?" + dates, "/recap?" + world.November, "/timesheets?" + dates, "/at-risk?" + dates,
+			"/weeks?" + dates,
 			"/lessons?" + dates, "/attendances?format=csv&from=2026-11-23",
 		} {
 			check(path, string(s.Must(world.AdminID, "GET "+path, "").Bytes), "wrong_time")

@@ -57,7 +57,8 @@ func TestFullDiskIsReported(t *testing.T) {
 		}
 	})
 	w.Want(w.Do(world.AniID, "POST", "/api/v1/checkins", `{"type":"in"}`), http.StatusServiceUnavailable, "storage_unavailable")
-	if r := w.Do(0, "GET", "/readyz", ""); r.StatusCode != http.StatusServiceUnavailable || !strings.Contains(string(r.Bytes), "[-]disk space available") {
+	if r := w.Do(0, "GET", "/readyz", ""); r.StatusCode != http.StatusServiceUnavailable ||
+		!strings.Contains(string(r.Bytes), "[-]disk space available") {
 		t.Errorf("%d %s", r.StatusCode, r.Bytes)
 	}
 	r := w.Do(world.AdminID, "GET", "/api/v1/cluster", "")
@@ -66,7 +67,8 @@ func TestFullDiskIsReported(t *testing.T) {
 			t.Errorf("%s is not in %s", want, r.Bytes)
 		}
 	}
-	if r := w.Do(world.AdminID, "GET", "/metrics", ""); !strings.Contains(string(r.Bytes), "hadir_disk_low 1") || !strings.Contains(string(r.Bytes), "hadir_healthy 0") {
+	if r := w.Do(world.AdminID, "GET", "/metrics", ""); !strings.Contains(string(r.Bytes), "hadir_disk_low 1") ||
+		!strings.Contains(string(r.Bytes), "hadir_healthy 0") {
 		t.Errorf("metrics: %s", r.Bytes)
 	}
 }

@@ -24,7 +24,8 @@ func newOpsWorld(t *testing.T) (*world.World, *world.FakeBacklog, *world.FakeExp
 func TestQueuePage(t *testing.T) {
 	t.Parallel()
 	w, _, _ := newOpsWorld(t)
-	page := w.WantPage(w.Get(world.AdminID, "/admin/queue?lang=en"), http.StatusOK, `data-topic="queue"`, "out of reach",
+	page := w.WantPage(w.Get(world.AdminID, "/admin/queue?lang=en"), http.StatusOK, `data-topic="queue"`,
+		"out of reach",
 		"800 ms · 99% at most 4 s", ">Ani ",
 		`name="pick.n1/17"`, `name="pick.redis/rubbish"`, world.QueuedKey, `<option value="foreign">foreign (1)</option>`, "Events refused by a database: 1", "no</strong>",
 		`name="seq" value="7"`)
@@ -37,7 +38,8 @@ func TestQueuePage(t *testing.T) {
 		`data-poll="/admin/queue/failed?reason=foreign"`, "dengan alasan ini")
 	world.WantAbsent(t, page, `name="pick.n1/17"`)
 	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/admin/queue/failed?where=n1"), http.StatusOK, `name="pick.n1/17"`), "<html", "pick.redis")
-	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/admin/queue/numbers"), http.StatusOK, "n2", "out of reach"), "<html")
+	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, "/admin/queue/numbers"), http.StatusOK, "n2", "out of reach"),
+		"<html")
 	w.WantPage(w.Get(0, "/admin/queue/numbers"), http.StatusUnauthorized)
 	w.WantPage(w.Get(world.AdminID, "/admin/settings"), http.StatusOK, `href="/cluster"`, `href="/admin/export"`)
 	for _, path := range []string{"/admin/queue", "/admin/queue/failed", "/admin/export", "/admin/export/list"} {
@@ -129,7 +131,8 @@ func TestQueuePageActions(t *testing.T) {
 	d.Actions = nil
 	before := len(w.Audit())
 	w.WantPage(w.PostForm(world.AdminID, "/admin/queue/act?lang=en", "act=retry"), http.StatusBadRequest, "Select at least one first.")
-	w.WantPage(w.PostForm(world.AdminID, "/admin/queue/act?lang=en", "act=dismiss_all&reason=no"), http.StatusBadRequest,
+	w.WantPage(w.PostForm(world.AdminID, "/admin/queue/act?lang=en", "act=dismiss_all&reason=no"),
+		http.StatusBadRequest,
 		"Enter the reason", `<option value="no" selected>`)
 	w.WantPage(w.PostForm(world.AdminID, "/admin/queue/act", "act=dismiss&pick.n1/17=yes&note="+strings.Repeat("x", 1001)), http.StatusBadRequest, `id="wrong-why"`)
 	w.WantPage(w.PostForm(world.AdminID, "/admin/queue/act", "act=burn&pick.n1/17=yes"), http.StatusBadRequest)
@@ -153,7 +156,8 @@ func TestParkedEventsCanBeRetried(t *testing.T) {
 	form := "target=" + url.QueryEscape(world.CopyName)
 	w.WantDone(w.PostForm(world.AdminID, "/admin/queue/parked", form+"&seq=7"), "/admin/queue", "retried")
 	w.WantDone(w.PostForm(world.AdminID, "/admin/queue/parked", form+"&all=yes"), "/admin/queue", "retried")
-	if want := []string{"retry " + world.CopyName + " [7]", "retry " + world.CopyName + " []"}; !slices.Equal(e.Calls, want) {
+	if want := []string{"retry " + world.CopyName + " [7]", "retry " + world.CopyName + " []"}; !slices.Equal(e.Calls,
+		want) {
 		t.Errorf("calls %q, want %q", e.Calls, want)
 	}
 	for _, bad := range []string{form, form + "&seq=x", form + "&seq=0", "seq=7"} {

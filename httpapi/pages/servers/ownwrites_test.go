@@ -97,7 +97,8 @@ func TestImportPreviewIncludesTheWritesThatTheNodeHasAnswered(t *testing.T) {
 	jobs := w.Config.Jobs.(*world.FakeJobs)
 	jobs.API = func() *httpapi.API { return w.API }
 
-	r := w.Do(world.AdminID, "POST", "/api/v1/imports?dry_run=true", "name,class\nSiti,7A\n", "Content-Type", "text/csv")
+	r := w.Do(world.AdminID, "POST", "/api/v1/imports?dry_run=true", "name,class\nSiti,7A\n", "Content-Type",
+		"text/csv")
 	w.Want(r, http.StatusAccepted, "")
 	if err := jobs.Work(t.Context()); !errors.Is(err, cluster.ErrBehind) {
 		t.Errorf("a preview without an answered write: %v, want ErrBehind", err)
@@ -120,14 +121,17 @@ func TestCheckInsAndValidCredentialsNeverWait(t *testing.T) {
 				t.Errorf("device: status %d", status)
 			}
 		},
-		"page": func() { w.Want(w.PostForm(world.TeacherID, "/check-in", "type=in&key="+world.Key1), http.StatusOK, "") },
+		"page": func() {
+			w.Want(w.PostForm(world.TeacherID, "/check-in", "type=in&key="+world.Key1), http.StatusOK, "")
+		},
 		"by hand": func() {
 			form := "type=out&key=" + world.Key2 + "&date=" + w.Day(0)
 			r := w.PostForm(world.TeacherID, fmt.Sprintf("/people/%d/check-in", world.AniID), form)
 			w.Want(r, http.StatusNoContent, "")
 		},
 		"kiosk": func() {
-			w.Want(w.Do(world.KioskID, "POST", "/kiosk/cards", `{"card":"1234567","type":"in"}`), http.StatusCreated, "")
+			w.Want(w.Do(world.KioskID, "POST", "/kiosk/cards", `{"card":"1234567","type":"in"}`),
+				http.StatusCreated, "")
 		},
 		"machine": func() {
 			w.TouchAt(w.Day(0), "06:50", "11")

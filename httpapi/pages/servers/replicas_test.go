@@ -45,7 +45,8 @@ func TestReplicaStateHasEarlierHashesAndThePositionOfItsRows(t *testing.T) {
 		t.Errorf("want the hash %v only at event %v: %s", want, first, r.Bytes)
 	}
 	for rows, want := range []float64{last, last - 1, first - 1, 0} {
-		if got := w.Get(world.AdminID, fmt.Sprint(path, "?rows=", rows)).At("after"); fmt.Sprint(got) != fmt.Sprint(want) {
+		if got := w.Get(world.AdminID, fmt.Sprint(path, "?rows=", rows)).
+			At("after"); fmt.Sprint(got) != fmt.Sprint(want) {
 			t.Errorf("%d rows begin after event %v, want %v", rows, got, want)
 		}
 	}

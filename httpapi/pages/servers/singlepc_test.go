@@ -219,7 +219,8 @@ func TestSinglePCUsesNoJargon(t *testing.T) {
 		for _, path := range paths {
 			for _, lang := range []string{"en", "id"} {
 				page := pc.WantPage(pc.Get(world.AdminID, path+"?lang="+lang), http.StatusOK)
-				if words := world.Jargon.FindAllString(world.WordsOf(world.ForEngineers.ReplaceAllString(page, "")), -1); words != nil {
+				if words := world.Jargon.FindAllString(world.WordsOf(world.ForEngineers.ReplaceAllString(page, "")),
+					-1); words != nil {
 					t.Errorf("%s: %s in %s has %q", tt.name, path, lang, words)
 				}
 			}
@@ -290,7 +291,8 @@ func TestOpenPageOfASinglePCNoticesASecondServer(t *testing.T) {
 	pc.Set(func(s *cluster.Status) {
 		s.Nodes = append(s.Nodes, cluster.NodeStatus{Name: "n2", State: cluster.Joining})
 	}, nil)
-	wantCalm(t, pc.Open(world.AdminID, "/cluster/pc"), "verdict", "plain: The school now has several servers See the servers")
+	wantCalm(t, pc.Open(world.AdminID, "/cluster/pc"), "verdict",
+		"plain: The school now has several servers See the servers")
 	world.WantAbsent(t, pc.Open(world.AdminID, "/cluster"), `data-poll="/cluster/pc"`)
 }
 

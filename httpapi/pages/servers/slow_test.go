@@ -39,5 +39,6 @@ func TestMissingLeaderIsReportedWithTheSlowDisks(t *testing.T) {
 		withSlowNodes(s)
 		s.Leader, s.Fresh.Stale = "", true
 	})
-	world.WantParts(t, s.Open("/health"), "check the servers' disks and the network", "The disk is slow on server n2, n3.")
+	world.WantParts(t, s.Open("/health"), "check the servers' disks and the network",
+		"The disk is slow on server n2, n3.")
 }

@@ -131,7 +131,8 @@ func (w *World) WantDone(r Reply, page, result string) string {
 	w.T.Helper()
 	where, err := url.Parse(r.Header.Get("Location"))
 	if err != nil || r.StatusCode != http.StatusSeeOther || where.Path != page || where.Query().Get("did") != result {
-		w.T.Fatalf("%s %s: %d to %q, want %s and %s: %s", r.Request.Method, r.Request.URL, r.StatusCode, where, page, result, r.Bytes)
+		w.T.Fatalf("%s %s: %d to %q, want %s and %s: %s", r.Request.Method, r.Request.URL, r.StatusCode, where, page,
+			result, r.Bytes)
 	}
 	next := w.Follow(AdminID, r)
 	if next.StatusCode != http.StatusOK {

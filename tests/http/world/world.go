@@ -190,8 +190,14 @@ func (n *FakeNode) Status() cluster.Status {
 	s := cluster.Status{
 		Node: "n1", Cluster: attendance.ClusterID{1, 2, 3}, Epoch: 1, Leader: "n2", Term: 3, Quorum: 2, CanLose: 1,
 		Nodes: []cluster.NodeStatus{
-			{ID: "n1-aa", Name: "n1", Address: "127.0.0.1:7401", State: cluster.Follower, Voter: true, Reachable: true, Applied: n.Index, Commit: n.Index, Version: "dev", Level: 1, StartedAt: n.Clock.Now()},
-			{ID: "n2-bb", Name: "n2", Address: "127.0.0.1:7402", State: cluster.Leader, Voter: true, Reachable: true, Applied: n.Index, Commit: n.Index},
+			{
+				ID: "n1-aa", Name: "n1", Address: "127.0.0.1:7401", State: cluster.Follower, Voter: true,
+				Reachable: true, Applied: n.Index, Commit: n.Index, Version: "dev", Level: 1, StartedAt: n.Clock.Now(),
+			},
+			{
+				ID: "n2-bb", Name: "n2", Address: "127.0.0.1:7402", State: cluster.Leader, Voter: true, Reachable: true,
+				Applied: n.Index, Commit: n.Index,
+			},
 			{ID: "n3-cc", Name: "n3", Address: "127.0.0.1:7403", State: cluster.Down, Voter: true, LastContact: -1},
 		},
 		Elections: []cluster.Election{{Term: 3, Leader: "n2", At: n.Clock.Now(), Leaderless: time.Second}},
@@ -573,7 +579,8 @@ func (w *World) SignIn(login, password string, header ...string) Reply {
 func (w *World) Want(r Reply, status int, code string) {
 	w.T.Helper()
 	if r.StatusCode != status || (code != "" && r.Code() != code) {
-		w.T.Fatalf("%s %s: %d %q, want %d %q: %s", r.Request.Method, r.Request.URL.Path, r.StatusCode, r.Code(), status, code, r.Bytes)
+		w.T.Fatalf("%s %s: %d %q, want %d %q: %s", r.Request.Method, r.Request.URL.Path, r.StatusCode, r.Code(), status,
+			code, r.Bytes)
 	}
 	if code != "" && status != http.StatusUnprocessableEntity {
 		if got := r.Header.Get("Content-Type"); got != "application/problem+json" {
