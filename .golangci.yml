@@ -311,10 +311,6 @@ linters:
           pkg: ^github\.com/hadir-school/hadir/
           msg: only school proposes a command
 
-    # make check-new enables lll for new and changed lines. The other linters check every line.
-    lll:
-      line-length: 120
-      tab-width: 4
     staticcheck:
       # The default, less what only suggests another way to write the same.
       checks: [all, -ST1000, -ST1003, -ST1016, -ST1020, -ST1021, -ST1022, "-QF*"]

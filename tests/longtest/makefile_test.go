@@ -116,7 +116,7 @@ func commandTargets(makefile string) (names []string) {
 // removedTargets contains the targets of the previous release that are gone. CHANGELOG.md gives their replacements.
 var removedTargets = []string{
 	"slot", "slots", "slot-packages", "slot-names", "fuzz-rotating", "mutants-rotating",
-	"check-cross", "check-darwin", "check-windows",
+	"check-cross", "check-darwin", "check-windows", "check-new",
 }
 
 // releasedFile returns the text of a file in the previous release.

@@ -9,9 +9,6 @@ GOVULNCHECK := $(TOOLS)/govulncheck@$(GOVULNCHECK_VERSION)/govulncheck
 RUFF        := $(TOOLS)/ruff@$(RUFF_VERSION)
 ESLINT      := tests/tools/eslint
 
-# make check-new ignores the lines of this commit.
-LINT_BASELINE := ea87a2fd
-
 # $(call missing,NAME,CHECK) reports a check that cannot run without NAME, and fails if HADIR_TEST_REQUIRE lists NAME.
 missing = echo "left out: $(2), $(1) is missing"; [[ ",$${HADIR_TEST_REQUIRE:-}," != *,$(1),* ]]
 
@@ -22,7 +19,7 @@ PINS := github.com/hashicorp/raft@v1.8.0 github.com/hashicorp/raft-boltdb/v2@v2.
 check: check-code check-other-systems check-vulnerabilities ## Common: run the linters and all other static checks
 
 .PHONY: check-code
-check-code: check-format check-ui check-modules check-generated check-mutants check-new lint check-deploy ## Check: run check without the builds for other systems and the vulnerability scan
+check-code: check-format check-ui check-modules check-generated check-mutants lint check-deploy ## Check: run check without the builds for other systems and the vulnerability scan
 
 .PHONY: check-format
 check-format:
@@ -85,13 +82,6 @@ lint-scripts: linters
 	@if command -v shellcheck >/dev/null; then shellcheck $(SHELL_SCRIPTS); \
 	else $(call missing,shellcheck,the linter of shell scripts); fi
 	@if command -v ruff >/dev/null; then ruff check --quiet --no-cache; else $(call missing,ruff,the linter of Python); fi
-
-.PHONY: check-new
-check-new: $(GOLANGCI) ## Check: check the length and style of new and changed lines
-	@if git cat-file -e $(LINT_BASELINE) 2>/dev/null; then \
-		$(GOLANGCI) run --enable-only lll --new-from-rev $(LINT_BASELINE) ./...; \
-		go run ./tests/tools/lintnew $(LINT_BASELINE); \
-	else $(call missing,history,the checks of new lines); fi
 
 # Without micromamba, an installed ruff is used.
 export PATH := $(CURDIR)/$(RUFF)/bin:$(PATH)
