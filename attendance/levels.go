@@ -141,7 +141,6 @@ const (
 	UndoLevel = 20
 	// SignOutLevel keeps a summary of a user's expired sign-outs, so that setting the clock back revives no session.
 	SignOutLevel = 20
-	// ImprintLevel keeps a former [Label] or logo for the revisions that print it. An erasure also deletes a typed
-	// principal who had no account at the closing; see [Label.IsTypedFor].
+	// ImprintLevel keeps a former [Label] or logo for the revisions that print it.
 	ImprintLevel = 20
 )

@@ -40,10 +40,8 @@ func (a *applier) eraseUser(b attendance.EraseUser) (attendance.Outcome, error) 
 	if err := errors.Join(a.saveUser(u, old), a.EraseUser(u.ID), a.discardLinesOf(old)); err != nil {
 		return attendance.Outcome{}, err
 	}
-	if a.level >= attendance.ImprintLevel {
-		if err := a.EraseTypedPrincipal(old); err != nil {
-			return attendance.Outcome{}, err
-		}
+	if err := a.EraseTypedPrincipal(old); err != nil {
+		return attendance.Outcome{}, err
 	}
 	return a.decide(attendance.UserErased, attendance.UserChange{User: u})
 }
