@@ -16,7 +16,10 @@ type Plain struct{ site *page.Site }
 // NewPlain returns a Plain.
 func NewPlain(h hosting.Hosting) (Plain, error) {
 	site, err := New(Config{Cluster: access.Cluster{Hosting: h}})
-	return Plain{site.Site}, err
+	if err != nil {
+		return Plain{}, err
+	}
+	return Plain{site.Site}, nil
 }
 
 // Send sends a page in the language of the browser.
