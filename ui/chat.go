@@ -14,9 +14,9 @@ func ChatURL(digits, text string) string {
 	return chat.String()
 }
 
-// shareButton is the link that opens a DayMessage.
+// shareButton is the link that opens an overview.DayMessage.
 type shareButton struct {
-	// Path is the path of the DayMessage.
+	// Path is the path of that message.
 	Path   string
 	Return string // path of the page with the button
 	// Title is the title of the dialog.

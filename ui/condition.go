@@ -14,10 +14,13 @@ type Condition struct {
 // Trouble returns the condition of something that needs the administrator.
 func Trouble(parts ...string) Condition { return NewCondition("warn", parts) }
 
+// NewCondition returns a condition whose line joins the non-empty parts, without a final full stop. See [Condition] for
+// the tones.
 func NewCondition(tone string, parts []string) Condition {
 	return Condition{Line: strings.TrimSuffix(JoinFilled(parts, " · "), "."), Tone: tone}
 }
 
+// JoinFilled is like [strings.Join], but skips empty parts.
 func JoinFilled(parts []string, separator string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == "" }), separator)
 }

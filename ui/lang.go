@@ -49,6 +49,7 @@ func PreferredLang(header string) Lang {
 	return best
 }
 
+// Language returns the language of package texts that l names.
 func (l Lang) Language() texts.Language { return texts.Of(string(l)) }
 
 // others returns all other languages, which the page's language links offer.

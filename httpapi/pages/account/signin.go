@@ -27,6 +27,7 @@ func (s *Pages) signInRoutes() []auth.Route {
 	}
 }
 
+// SignInPage returns the page with the sign-in form.
 func (s *Pages) SignInPage() page.Page[SignIn] {
 	return page.New(s.Site, "home", s.readSignIn, "login", "unsaved")
 }
@@ -88,8 +89,8 @@ var signInErrors = map[problem.Code]string{
 	problem.CodeOverloaded: "error.busy", problem.CodeNotReady: "error.not_ready",
 }
 
-// signIn signs the user in. The dialog of checkSession also sends the field user_id. Only that user may then sign in,
-// and success is reported with status 204 instead of a redirect.
+// signIn signs the user in. The dialog of checkSignInPage also sends the field user_id. Only that user may then sign
+// in, and success is reported with status 204 instead of a redirect.
 func (s *Pages) signIn(r *page.Request, in *page.Form, d *SignIn) (page.Next, error) {
 	onlyUser, err := in.Number("user_id", 63)
 	if err != nil {

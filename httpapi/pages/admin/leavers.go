@@ -12,8 +12,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file contains the forms on a person's page that record that the person leaves the school, or returns to it. It
-// also contains the form on Home that ends the accounts of earlier leavers.
+// This file contains the form on Home that ends the accounts of people who have left the school, and the button that
+// undoes a person's departure.
 
 // ReadDepartureUndo returns the button that undoes the latest departure of a user, and when that was entered. Both are
 // zero if there is nothing to undo.

@@ -21,9 +21,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file contains the administrator's forms about one person: add the person, edit or erase the data, set a
-// password, and move a pupil to another class. An identifier is a value that belongs to only one person, such as an
-// email address, a pupil number or a card.
+// This file contains the administrator's routes for people, and the form that adds a person. Package person shares its
+// fields and views. An identifier is a value that belongs to only one person, such as an email address, a pupil number
+// or a card.
 
 // These are names of fields in the form for a person.
 const (
@@ -33,7 +33,7 @@ const (
 	namesakeField = "namesake"
 )
 
-// peopleRoutes must precede personRoutes, whose {id} would match their paths.
+// peopleRoutes must precede the routes of package person, whose {id} would match their paths.
 func (s *Pages) peopleRoutes() []auth.Route {
 	list := page.New(s.Site, "admin", readPeople, append([]string{"cursor"}, peopleParams...)...)
 	add := page.New(s.Site, "admin", readNewPerson, "role")
@@ -224,6 +224,7 @@ func ReadUser(f *page.Form, id uint64) attendance.PutUser {
 	return b
 }
 
+// UserPath returns the path of a person's page, which shows today.
 func UserPath(id uint64) string { return fmt.Sprintf("%s/%d", paths.People, id) }
 
 // WithOwner returns refusal, the error of a form for a person. If the error is that an identifier belongs to another
@@ -244,6 +245,7 @@ func WithOwner(r *page.Request, d *PersonForm, refusal error) error {
 	return cmp.Or(err, refusal)
 }
 
+// MembershipView converts a membership for display. Last is zero if the membership has no end.
 func MembershipView(g people.Membership) Membership {
 	m := Membership{ID: g.ID, Name: g.Name, As: g.As, Current: g.Current, First: g.Since.Time()}
 	m.Kind, m.Archived = g.Kind.String(), g.Archived

@@ -41,6 +41,7 @@ func (s *Pages) promotionRoutes() []auth.Route {
 	}
 }
 
+// GroupsView converts groups for the administrator's pages, and keeps their order.
 func GroupsView(groups []attendance.Group) (all []AdminGroup) {
 	for _, g := range groups {
 		all = append(all, uiGroup(g))

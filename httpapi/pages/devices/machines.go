@@ -62,6 +62,7 @@ type machineContacts struct {
 	IsComplete bool                        // all nodes have answered
 }
 
+// ReadMachineContacts asks the nodes for their latest contacts with attendance machines and other devices.
 func (s *Pages) ReadMachineContacts(r *page.Request) (h machineContacts) {
 	h.contacts = s.Machines.Contacts(r.Context())
 	h.Times, h.IsComplete = s.Devices.Last(r.Context())

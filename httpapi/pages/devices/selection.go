@@ -13,7 +13,7 @@ import (
 )
 
 // This file selects the people on a printout of cards or of slips with guardians' secret links: one person, one group,
-// or the whole school. A printout is "narrowed" if OnlyParam limits it to some of those people.
+// or the whole school. A printout is "narrowed" if page.OnlyParam limits it to some of those people.
 
 // ReadSelection returns the people whom the path and the query name. A path without a group stands for all groups.
 func ReadSelection(r *page.Request) (sel people.Selection, err error) {
@@ -43,7 +43,7 @@ func LackingOf(path string, users []uint64) Lacking {
 	return Lacking{Count: len(users), Action: onlyPath(path, users)}
 }
 
-// LackingHere is like lacking, for the printout that r requests. The button of a narrowed printout keeps all its
+// LackingHere is like LackingOf, for the printout that r requests. The button of a narrowed printout keeps all its
 // people. So a retry after an interruption also prints the cards or slips that the first attempt has made.
 func LackingHere(r *page.Request, path string, users []uint64) Lacking {
 	button := LackingOf(path, users)

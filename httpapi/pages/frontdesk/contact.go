@@ -63,7 +63,7 @@ func (b Rows) Contact(m register.Member, class string) (*ui.ContactButton, error
 	return b.anyContact(m, b.Question(m, class))
 }
 
-// anyContact is like contact, but also for a pupil who is not missing. The chat opens with text. It returns nil if the
+// anyContact is like Contact, but also for a pupil who is not missing. The chat opens with text. It returns nil if the
 // caller may not see the pupil's guardians.
 func (b Rows) anyContact(m register.Member, text string) (*ui.ContactButton, error) {
 	if sees, err := b.Tx.SeesGuardians(m.ID); err != nil || !sees {

@@ -20,7 +20,7 @@ import (
 // contactStatuses records whether the parents of missing pupils were told. An open item is a status that needs a
 // person's action, for example because the message failed or the pupil has no guardian's number.
 //
-// A page calls keep inside its read transaction. It calls complete after the transaction, because that may require a
+// A page calls Keep inside its read transaction. It calls Complete after the transaction, because that may require a
 // request to the leader.
 type contactStatuses struct {
 	all    notices.ContactStatuses
@@ -39,6 +39,7 @@ type pupilDay struct {
 	day   attendance.Day
 }
 
+// NewContactStatuses returns empty contact statuses, which are valid only during the request r.
 func (s *Pages) NewContactStatuses(r *page.Request) *contactStatuses {
 	return &contactStatuses{report: sync.OnceValue(func() *notices.Report {
 		return s.Notices.LeadersReport(r.Context())
@@ -139,7 +140,7 @@ func (t *contactStatuses) told(status notices.ContactStatus) Told {
 // maxUntoldNames bounds the names in the summary of the open items.
 const maxUntoldNames = 3
 
-// Untold returns the summary of the open items, with at most checkins.maxRows rows. The latest days come first, and
+// Untold returns the summary of the open items, with at most maxRows rows. The latest days come first, and
 // within a day the pupils without a guardian's number come last. back is the path of the page that shows the rows.
 func (t *contactStatuses) Untold(maxRows int, back string) (u Untold) {
 	open := t.all.Open()

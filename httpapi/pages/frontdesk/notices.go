@@ -91,6 +91,7 @@ func (s *Pages) hasGateway(tx *access.Scope) bool {
 	return tx.ItemVersion(notices.SettingsItem(s.ItemKeys).Name()) != 0
 }
 
+// CountNotices counts notices by state. It omits failed notices, which the page lists among the open items.
 func CountNotices(all []notices.Item) (c NoticeCounts) {
 	c.Fault = notices.GatewayFault(all)
 	for _, n := range all {

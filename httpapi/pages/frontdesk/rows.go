@@ -37,6 +37,7 @@ type Rows struct {
 	tooMany  bool             // more than maxContacts pupils are missing, so contact buttons omit the numbers
 }
 
+// NewRows returns a builder for the rows of day, which is today. back is the path to which their buttons return.
 func (s *Pages) NewRows(tx *access.Scope, day attendance.Day, back string) (Rows, error) {
 	since, err := tx.PresentSince(tx.Now())
 	if err != nil {

@@ -13,8 +13,8 @@ import (
 	"github.com/hadir-school/hadir/school/reports/timesheet"
 )
 
-// This file lists leave requests for those who decide them, and lets users request their own leave. A request is a note
-// (attendance.Note) in the state Requested. The sheet is the dialog in which a user enters leave.
+// This file lists leave requests for those who decide them, and the decisions for those who made them. A request is a
+// note (attendance.Note) in the state Requested.
 
 // ReadRequests returns the leave requests that the caller decides, those that wait first. back is the path to which
 // their buttons return.
@@ -60,6 +60,7 @@ func (s *Pages) ReadRequestsWithTeachers(tx *access.Scope) (rows []LeaveRequest,
 // RequestEntry returns the short form of a request, for a list that is too long for full rows.
 func RequestEntry(x LeaveRequest) page.ListEntry { return page.ListEntry{Class: x.Class, Name: x.Name} }
 
+// RequestView returns the row of a request for leave. back is the path to which its buttons return.
 func RequestView(tx *access.Scope, f attendance.Fact, back string) (row LeaveRequest, err error) {
 	n, _ := facts.Shown(tx, f).Content.(attendance.Note)
 	row.Kind = timesheet.KindOf(n.Code, n.Reason).String()

@@ -116,6 +116,7 @@ func uiRunsWithin(n attendance.Note, dates attendance.Dates) []ui.Dates {
 	return schoolday.RunsView(n.WithDates(dates))
 }
 
+// ComingDayView converts day for display, with its distance from today in days.
 func ComingDayView(today, day attendance.Day) ComingDay {
 	return ComingDay{Date: day.Time(), FromToday: int(day - today)}
 }

@@ -26,6 +26,7 @@ import (
 // A period is a numbered slot of the timetable, such as period 3 from 08:30 to 09:15. A draft (lessons.Draft) is a
 // stored or proposed lesson with its pupils' rows. If a substitute teaches, ForID is the replaced teacher.
 
+// NewRoute and Route are the routes of the form for a new lesson and for a stored lesson.
 const (
 	NewRoute = "/lessons/new"
 	Route    = "/lessons/{id}"

@@ -12,8 +12,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file reads the lists of lessons that other pages show: a pupil's lessons of a day, skipped lessons, and classes
-// without a teacher. A lesson's mark is one pupil's attendance in it. A pupil has skipped a lesson if they were at
+// This file reads the lists of lessons that other pages show: the lessons that a pupil has skipped, and the pupils who
+// have skipped lessons. A lesson's mark is one pupil's attendance in it. A pupil has skipped a lesson if they were at
 // school, but missing from it.
 
 // LineView returns a lesson's summary. with is the name of its teacher or its class.

@@ -403,7 +403,7 @@ func withEarlyComers(tx *access.Scope, roll register.Roll, class OwnClass) OwnCl
 	return class
 }
 
-// admin.readDuties reads the school's counts for a teacher who is at the front desk or is the counsellor. For the front
+// readDuties reads the school's counts for a teacher who is at the front desk or is the counsellor. For the front
 // desk, it also reads the first people who need attention.
 func (s *Pages) readDuties(b frontdesk.Rows, d *AgendaBoard) error {
 	duties, err := access.DutiesAt(b.Tx.ReadTx, b.Tx.Viewer, b.Tx.Now())

@@ -13,7 +13,7 @@ import (
 )
 
 // This file lists people with their attendance today. For example, a click on the dashboard's number of sick pupils
-// shows those pupils by class. It also converts a mark (an attendance code with its times and flags) for display.
+// shows those pupils by class.
 
 // peoplePerPage is the number of people after whom a list of classes continues on the next page.
 const peoplePerPage = 500

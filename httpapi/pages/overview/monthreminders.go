@@ -21,6 +21,7 @@ import (
 // hintDays is the number of days at the start of a month on which a homeroom teacher is reminded of the previous month.
 const hintDays = 10
 
+// LastMonth returns the days of the calendar month before the current month.
 func LastMonth(tx *access.Scope) attendance.DayRange { return (tx.Today().Month().Since - 1).Month() }
 
 // ReadMonthCard returns the reminder to close the previous month. It returns nil if no sheet waits to be closed, or the

@@ -46,6 +46,8 @@ func mayEcho(r *http.Request, status int) bool {
 	return false
 }
 
+// LeaveParam, DayBox and MaxTiles belong to the sheet: the dialog in which a user enters leave, with a tile for each
+// day.
 const (
 	LeaveParam = "leave" // opens the sheet; its value is sick or excused
 	DayBox     = "on."   // followed by the date of a tile

@@ -10,6 +10,7 @@ import (
 // A school chooses the first day on which attendance counts, attendance.Params.CountsFrom. For example, it may set up
 // hadir from 1 July, and count from 14 July. This file converts that day into the notices that pages show.
 
+// CountsField is the form field for the first day on which attendance counts.
 const CountsField = "counts_from"
 
 // CountingOn describes whether attendance counts on day. If it does not yet, the result contains the first day that

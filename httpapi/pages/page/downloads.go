@@ -14,7 +14,7 @@ func Downloads(path string, params ...string) ui.Downloads {
 	return ui.Downloads{XLSX: URL(web.Prefix+path, slices.Concat(params, []string{"format", "xlsx"})...)}
 }
 
-// ReportDownloads is like downloads, but the file is in the page's language, and its data is at least as recent as the
+// ReportDownloads is like Downloads, but the file is in the page's language, and its data is at least as recent as the
 // page's.
 func ReportDownloads(path string, lang ui.Lang, fresh cluster.Freshness, params []string) ui.Downloads {
 	return Downloads(path, append(params, "lang", string(lang), "min_index", web.Cursor(fresh.Index))...)

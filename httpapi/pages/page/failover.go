@@ -15,8 +15,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file tells a page where to turn when its server fails, and lists the routes that it may then use. Package auth
-// describes the credentials, and ui/src/lib/failover.ts is the browser's side.
+// This file tells a page where to turn when its server fails. Package auth describes the credentials, and
+// ui/src/lib/failover.ts is the browser's side.
 
 // directoryJSON lists the servers that a page may use, with its credentials for them. A whole page contains it, and
 // the responses that open pages poll repeat it in directoryHeader.

@@ -133,6 +133,7 @@ func (f *Form) Session() (uint8, error) {
 	return uint8(n), err
 }
 
+// ReadDay parses and validates the date in a field. An empty field is an error.
 func ReadDay(v url.Values, field string) (attendance.Day, error) {
 	day, err := attendance.ParseDay(v.Get(field))
 	if err != nil {

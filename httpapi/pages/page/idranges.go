@@ -38,6 +38,7 @@ func (r *Request) ReadRanges(param string) IDRanges {
 	return ranges
 }
 
+// RangesOf returns the fewest ranges that contain exactly ids. The ids may be unsorted or repeated.
 func RangesOf(ids []uint64) (all IDRanges) {
 	for _, id := range slices.Sorted(slices.Values(ids)) {
 		if n := len(all); n > 0 && id <= all[n-1].last+1 {
@@ -49,10 +50,12 @@ func RangesOf(ids []uint64) (all IDRanges) {
 	return all
 }
 
+// Has reports whether one of the ranges contains id.
 func (all IDRanges) Has(id uint64) bool {
 	return slices.ContainsFunc(all, func(r idRange) bool { return r.first <= id && id <= r.last })
 }
 
+// Count returns the number of ids in the ranges.
 func (all IDRanges) Count() (n uint64) {
 	for _, r := range all {
 		n += r.last + 1 - r.first
@@ -72,6 +75,7 @@ func (all IDRanges) String() string {
 	return packedPrefix + all.pack()
 }
 
+// ParseRanges parses the plain or packed text that [IDRanges.String] returns. It reports whether the text is valid.
 func ParseRanges(text string) (all IDRanges, ok bool) {
 	if packed, isPacked := strings.CutPrefix(text, packedPrefix); isPacked {
 		return unpackRanges(packed)

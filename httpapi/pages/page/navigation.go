@@ -16,6 +16,7 @@ import (
 // maxTabs is how many tabs fit a phone.
 const maxTabs = 4
 
+// TodayTab and the other tabs are the items from which a user's navigation is chosen.
 var (
 	TodayTab     = ui.NavItem{Key: "today", Href: "/"}
 	deskTab      = ui.NavItem{Key: "desk", Href: paths.Desk}

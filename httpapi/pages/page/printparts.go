@@ -18,6 +18,7 @@ import (
 // devices.cardsPerSheet and family.SlipsPerSheet, so a full part fills its sheets of paper.
 const MaxPerPart = 400
 
+// PartParam and DivisionParam are the query parameters that select a part.
 const (
 	PartParam = "part" // counts from 1
 

@@ -23,7 +23,7 @@ func (r *Request) Latest() cluster.Read {
 }
 
 // ReadState runs f on the state as of [Request.Latest], and marks the page if that state may be stale. It first
-// validates the query with Done, so a page must read its parameters before it calls ReadState.
+// validates the query with Params.Done, so a page must read its parameters before it calls ReadState.
 func (r *Request) ReadState(f func(*access.Scope) error) error {
 	if err := r.Params.Done(); err != nil {
 		return err
@@ -141,6 +141,7 @@ func NamesOf(tx *store.ReadTx) func(uint64) (string, error) {
 	}
 }
 
+// PersonView converts a user for display.
 func PersonView(u attendance.User) ui.Person {
 	return ui.Person{
 		ID: u.ID, Name: u.Name, Login: u.WithoutPlaceholders().SignInName(),

@@ -27,7 +27,7 @@ type Request struct {
 	isLive     bool       // the page refreshes its data, so it is never marked as stale
 	PageStatus int        // the HTTP status with which the page will be sent
 	Nav        string     // the navigation item to highlight
-	Receipt    []string   // name-value pairs that done adds to the URL of its redirect
+	Receipt    []string   // name-value pairs that Done adds to the URL of its redirect
 	details    *Details   // the saved values that the success message lists; nil for none
 	undoKey    string     // see [Next.Undoable]
 
@@ -181,6 +181,7 @@ func (r *Request) RefuseQuery(err error) error {
 	return err
 }
 
+// ErrDuplicate is the cause of the problem that a page returns if a check-in repeats an earlier check-in.
 var ErrDuplicate = errors.New("check-in is a duplicate")
 
 // ProblemKey selects the text of a problem. It is more specific than the code if the causes need different remedies.

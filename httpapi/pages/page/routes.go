@@ -7,8 +7,10 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
+// Handler serves the requests of a route.
 type Handler = func(*auth.Request) error
 
+// Get returns the route of a whole page.
 func Get(path string, access access.Access, do Handler) auth.Route {
 	return auth.Route{Method: http.MethodGet, Path: path, Access: access, Do: do, Page: true}
 }
@@ -18,6 +20,7 @@ func Part(path string, access access.Access, do Handler) auth.Route {
 	return auth.Route{Method: http.MethodGet, Path: path, Access: access, Do: do, Page: true, Part: true}
 }
 
+// Post returns the route to which a page's form is submitted.
 func Post(path string, access access.Access, do Handler) auth.Route {
 	return auth.Route{Method: http.MethodPost, Path: path, Access: access, Do: do, Page: true}
 }

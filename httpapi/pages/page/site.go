@@ -78,7 +78,7 @@ func KeepChoice(r *auth.Request, cookie, value string) {
 // Frame returns the data for the layout around a page: the language, the user, the navigation and the cluster's status.
 func (s *Site) Frame(r *auth.Request) ui.Frame { return s.FrameWith(r, s.Node.Status()) }
 
-// FrameWith is like frame, for a caller that also needs the cluster's status.
+// FrameWith is like Frame, for a caller that also needs the cluster's status.
 func (s *Site) FrameWith(r *auth.Request, status cluster.Status) ui.Frame {
 	f := ui.Frame{Lang: LangOf(r), Pulse: s.pulse(status, r.Began), IsOutside: r.IsOutside}
 	f.IsSinglePC, f.HasOneServer = s.IsSinglePC(status), HasOneServer(status)

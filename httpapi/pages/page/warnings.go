@@ -44,6 +44,7 @@ var Remedies = map[string]string{
 // fixingSteps maps the findings that every new school has to the setup steps that fix them.
 var fixingSteps = map[string]string{"same_disk": health.BackupStep, "no_sheet": health.SheetStep}
 
+// SlowHelp and the other links lead to the sections of the guide that explain a warning.
 const (
 	hostedHelp = "/guide/hosted"
 	ageHelp    = "/guide/trouble#the-program-is-old"

@@ -158,6 +158,7 @@ const (
 	Time           = "/admin/time"
 )
 
+// Class returns the path of a group's class page.
 func Class(group uint64) string { return fmt.Sprint("/groups/", group) }
 
 // WithID returns a route with an id in place of its variable.

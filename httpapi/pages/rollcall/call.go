@@ -33,6 +33,7 @@ import (
 // for "present". why.42 is the answer that applies if that box is unchecked. all.42 means that the button "all are
 // present" has checked the box. report_42 names a guardian's report, which is a request for leave.
 
+// Route is the route of a group's roll call, and MaxForm limits the size of its form.
 const (
 	Route   = "/groups/{id}/roll-call"
 	MaxForm = 256 << 10 // bytes; holds five fields for each of attendance.MaxMissing members

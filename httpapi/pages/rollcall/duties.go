@@ -21,6 +21,7 @@ func PutDuty(r *page.Request, key string, id uint64, fields facts.Form) (page.De
 	return DutyDetails(f), nil
 }
 
+// DutyDetails returns the values that a success message lists for a duty. It returns the zero value for any other fact.
 func DutyDetails(f attendance.Fact) page.Details {
 	duty, ok := f.Content.(attendance.Duty)
 	if !ok {

@@ -97,6 +97,7 @@ func ReadComingClass(tx *access.Scope, id uint64) (ComingClass, error) {
 	return coming, err
 }
 
+// ComingView converts a class whose attendance does not count yet. First is zero while its first day is undecided.
 func ComingView(tx *access.Scope, c people.Coming) ComingClass {
 	class := ComingClass{ID: c.ID, Name: c.Name}
 	if c.First != attendance.Undecided {

@@ -24,6 +24,7 @@ const (
 	movedField = "moved"
 )
 
+// ShownValue returns the value of [ShownField] for a session, such as 07:00/08:00.
 func ShownValue(h attendance.Hours) string {
 	return h.Start.String() + "/" + h.AbsentFrom.OnClock().String()
 }

@@ -156,6 +156,7 @@ func PartOf(m register.Member) ui.Code {
 	return CodeOf(m.Mark)
 }
 
+// HasRequest reports whether a member has an undecided request for leave in the session.
 func HasRequest(m register.Member) bool { return m.HasLeave(attendance.Requested) }
 
 // isAway reports whether a member's attendance code is one of absence.
@@ -203,6 +204,7 @@ func ReadFilter(q *input.Query) string {
 	return show
 }
 
+// OneIf returns 1 if yes is true, and 0 otherwise.
 func OneIf(yes bool) int {
 	if yes {
 		return 1

@@ -25,6 +25,7 @@ var rollOrder = []ui.Code{
 	ui.Uncounted,
 }
 
+// ByUrgency compares members by attendance code, so that those who need a teacher's attention sort first.
 func ByUrgency(a, b ui.Member) int {
 	return slices.Index(rollOrder, a.Code) - slices.Index(rollOrder, b.Code)
 }

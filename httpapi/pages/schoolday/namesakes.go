@@ -16,7 +16,7 @@ func Labelled(tx *access.Scope, u attendance.User) attendance.User {
 	return u
 }
 
-// LabelledIfNumberless is like labelled, for a list that shows each pupil's number. It labels only a pupil who has
+// LabelledIfNumberless is like Labelled, for a list that shows each pupil's number. It labels only a pupil who has
 // neither a school number (NIS) nor a national number (NISN).
 func LabelledIfNumberless(tx *access.Scope, u attendance.User) attendance.User {
 	if attendance.IsPlaceholder(u.NIS) && attendance.IsPlaceholder(u.NISN) {
@@ -32,6 +32,7 @@ func LabelNumberless(tx *access.Scope, users []attendance.User) {
 	}
 }
 
+// LabelRiskPupils adds a label to the name of each pupil who shares that name with a classmate.
 func LabelRiskPupils(tx *access.Scope, pupils []RiskPupil) {
 	for i, p := range pupils {
 		pupils[i].Name = tx.NameInClass(p.ID, p.Name)

@@ -14,14 +14,16 @@ import (
 	"github.com/hadir-school/hadir/school/reports/teaching"
 )
 
-// This file builds the URLs of reports. A recap is the attendance report of a group for a period. A summons is a letter
-// that asks a pupil's parents to come to school.
+// This file builds the URLs of reports, of a person's day and of roll calls. A recap is the attendance report of a
+// group for a period. A summons is a letter that asks a pupil's parents to come to school.
 
 // MonthEndOf returns the URL of the page on which the school makes a month's reports final.
 func MonthEndOf(month attendance.DayRange) string {
 	return paths.MonthEnd + "/" + month.Since.Time().Format(attendance.MonthLayout)
 }
 
+// RecapOf returns the URL of the recap that sel selects. more contains further query parameters, as pairs of name and
+// value.
 func RecapOf(sel recap.Selection, more ...string) string {
 	return page.URL(paths.Recap, ParamsOf(sel, more...)...)
 }
@@ -41,6 +43,7 @@ func DatesOf(days attendance.DayRange, more ...string) []string {
 	return append(more, "from", days.Since.String(), "to", (days.Until - 1).String())
 }
 
+// SummonsOf returns the path of the summons for a pupil's parents.
 func SummonsOf(pupil uint64) string { return fmt.Sprintf("/people/%d/summons", pupil) }
 
 // JournalOf returns the URL of the teaching journal for a list of lessons.
@@ -77,6 +80,8 @@ func OpenDayOf(tx *access.Scope, user uint64, day attendance.Day) (string, error
 	return DayOf(user, day), nil
 }
 
+// NewMeetingRoute, MeetingRoute and MeetingsRoute are the routes of the form for a new meeting, the form for a stored
+// meeting, and the report of a group's meetings.
 const (
 	NewMeetingRoute = "/meetings/new"
 	MeetingRoute    = "/meetings/{id}"

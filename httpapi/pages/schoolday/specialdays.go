@@ -118,6 +118,7 @@ func uiExtents(sessions []attendance.Hours) (all []Extent) {
 	return all
 }
 
+// NamesOfOwners returns the names of the groups and people that have their own hours.
 func NamesOfOwners(owners []facts.ScheduleOwner) (names []string) {
 	for _, s := range owners {
 		names = append(names, s.Name)

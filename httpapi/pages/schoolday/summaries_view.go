@@ -7,7 +7,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// RiskPupil is a pupil at risk on a counsellor's first page, or a row of FindPupil. It links to the pupil's month.
+// RiskPupil is a pupil at risk on a counsellor's first page, or a row of reports.FindPupil. It links to the pupil's
+// month.
 type RiskPupil struct {
 	ui.Link
 	ID    uint64

@@ -13,9 +13,11 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file converts dates and school hours between their stored form, the views and form fields. For example, it
-// starts at 07:00, tolerates 10 minutes of lateness, counts a missing person as absent from 08:00, and ends at 13:00.
+// This file converts dates and school hours between their stored form, the views and form fields. For example, a
+// session starts at 07:00, tolerates 10 minutes of lateness, counts a missing person as absent from 08:00, and ends at
+// 13:00.
 
+// DatesView converts a range of dates for display. The zero value stays zero.
 func DatesView(d attendance.Dates) ui.Dates {
 	if d == (attendance.Dates{}) {
 		return ui.Dates{}
@@ -23,6 +25,7 @@ func DatesView(d attendance.Dates) ui.Dates {
 	return ui.Dates{First: d.First.Time(), Last: d.Last.Time()}
 }
 
+// HoursView converts the hours of a day's sessions for display.
 func HoursView(sessions []attendance.Hours) (all []Hours) {
 	for _, h := range sessions {
 		all = append(all, Hours{
@@ -68,6 +71,7 @@ func ReadMoment(r *page.Request, in *page.Form, field string) (attendance.Millis
 	return attendance.Zone(zone).Instant(attendance.MillisOf(wall)), nil
 }
 
+// PathDay returns the user and the day in the request's path. An invalid date results in the problem "not found".
 func PathDay(r *page.Request) (user uint64, day attendance.Day, err error) {
 	if day, err = attendance.ParseDay(r.Var("date")); err != nil || attendance.CheckDay("date", day) != nil {
 		return 0, 0, problem.NotFound("A day is named like 2026-11-23.")

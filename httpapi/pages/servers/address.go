@@ -29,6 +29,7 @@ func (s *Pages) addressRoutes() []auth.Route {
 	}
 }
 
+// ReadAddress fills d with the address that this node serves, the stored settings and their certificate order.
 func (s *Pages) ReadAddress(r *page.Request, d *Address) error {
 	return r.ReadState(func(tx *access.Scope) error { return s.readDomain(r.Request, tx, d) })
 }

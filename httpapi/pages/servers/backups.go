@@ -31,6 +31,7 @@ func (s *Pages) backupsRoutes() []auth.Route {
 	}
 }
 
+// ReadBackups fills d with each server's backups and their summary.
 func (s *Pages) ReadBackups(r *page.Request, d *Backups) error {
 	d.Keyless = len(s.Backups.Keys) == 0
 	reports := s.Backups.Reports(r.Context())

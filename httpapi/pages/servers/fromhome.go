@@ -24,6 +24,7 @@ func (s *Pages) fromHomeRoutes() []auth.Route {
 	}
 }
 
+// ReadFromHome fills d with the settings for access from home, and with the state of its listener.
 func (s *Pages) ReadFromHome(r *page.Request, d *FromHome) error {
 	listener := s.Outside.State(r.Context()) // Requests from home arrive at a separate port.
 	d.Local, d.IsPortTaken = "http://"+listener.Addr, listener.Err != nil
