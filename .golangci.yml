@@ -205,7 +205,7 @@ linters:
             - {pkg: net/http, desc: "school would be the same without HTTP"}
         ui:
           list-mode: lax
-          files: ["${base-path}/ui/**"]
+          files: ["${base-path}/ui/**", "!${base-path}/ui/scripts_test.go"] # That test renders real pages.
           allow:
             - github.com/hadir-school/hadir/ui
             - github.com/hadir-school/hadir/docs
@@ -222,6 +222,12 @@ linters:
           list-mode: lax
           files: ["${base-path}/httpapi/**"]
           allow:
+            # The tests of the pages use these.
+            - github.com/hadir-school/hadir/tests/http/world
+            - github.com/hadir-school/hadir/tests/longtest
+            - github.com/hadir-school/hadir/tests/needs
+            - github.com/hadir-school/hadir/tests/texts/texttest
+
             - github.com/hadir-school/hadir/internal
             - github.com/hadir-school/hadir/httpapi
             - github.com/hadir-school/hadir/ui
@@ -347,7 +353,11 @@ linters:
         linters: [forbidigo, unparam]
       # The helpers of tests need no more comments than the tests themselves.
       - path: ^tests/http/world/
-        text: "^exported: exported .* should have comment"
+        text: "^exported: exported .* should have (comment|its own declaration)"
+        linters: [revive]
+      # A view has the name of its template, and the templates of all areas share one namespace.
+      - path: _view\.go$
+        text: "^exported: type name .* stutters"
         linters: [revive]
       - path: ^redis/redistest/ # for tests alone
         linters: [forbidigo]

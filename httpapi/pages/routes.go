@@ -10,7 +10,6 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages/page"
 	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/httpapi/pages/rollcall"
-	"github.com/hadir-school/hadir/httpapi/pages/schoolday"
 	"github.com/hadir-school/hadir/school/access"
 )
 
@@ -74,7 +73,7 @@ var failoverRoutes = map[string][]string{
 		paths.Teaching, lesson.NewRoute, lesson.Route, paths.Day, paths.Desk, paths.Desk + "/inside", paths.Records,
 		paths.Online,
 		paths.Doubts, paths.Admin, paths.Cluster, paths.Queue, "/assets/{name}",
-		schoolday.NewMeetingRoute, schoolday.MeetingRoute, schoolday.MeetingsRoute,
+		paths.NewMeeting, paths.Meeting, paths.Meetings,
 		auth.KioskPath, auth.KioskPath + "/state", auth.GatePath, auth.GatePath + "/state",
 		auth.DisplayPath, auth.DisplayPath + "/state",
 	},
@@ -82,8 +81,8 @@ var failoverRoutes = map[string][]string{
 		paths.CheckIn, auth.KioskPath + "/cards", rollcall.Route, lesson.NewRoute, lesson.Route,
 		lesson.Route + "/delete",
 		"/groups/{id}/arrivals", "/people/{id}/check-in", "/people/{id}/notes", "/people/{id}/sent-home",
-		"/people/{id}/messages", "/notes/{id}", "/sign-out", schoolday.NewMeetingRoute, schoolday.MeetingRoute,
-		schoolday.MeetingRoute + "/delete",
+		"/people/{id}/messages", "/notes/{id}", "/sign-out", paths.NewMeeting, paths.Meeting,
+		paths.Meeting + "/delete",
 	},
 }
 

@@ -261,6 +261,7 @@ func raw(t *testing.T, url, text string) world.Reply {
 	if err != nil {
 		t.Fatal(err)
 	}
+	//nolint:bodyclose // world.Read closes it
 	response, err := http.ReadResponse(bufio.NewReader(conn), request)
 	return world.Read(t, response, err)
 }

@@ -55,22 +55,22 @@ func contact(z page.Zone, c machines.Contact) Contact {
 	return Contact{Serial: c.Serial, Address: c.Address.String(), At: z.Local(c.At)}
 }
 
-// machineContacts contains the nodes' most recent contacts with attendance machines.
-type machineContacts struct {
+// MachineContacts contains the nodes' most recent contacts with attendance machines.
+type MachineContacts struct {
 	contacts   map[string]machines.Contact // by serial number
 	Times      activity.Heard              // time of each device's last request; survives a restart
 	IsComplete bool                        // all nodes have answered
 }
 
 // ReadMachineContacts asks the nodes for their latest contacts with attendance machines and other devices.
-func (s *Pages) ReadMachineContacts(r *page.Request) (h machineContacts) {
+func (s *Pages) ReadMachineContacts(r *page.Request) (h MachineContacts) {
 	h.contacts = s.Machines.Contacts(r.Context())
 	h.Times, h.IsComplete = s.Devices.Last(r.Context())
 	return h
 }
 
 // List returns the registered machines, and the unregistered ones that have contacted a node.
-func (h machineContacts) List(tx *access.Scope) (d Machines, _ error) {
+func (h MachineContacts) List(tx *access.Scope) (d Machines, _ error) {
 	known, unknown, err := machines.List(tx.ReadTx, h.contacts)
 	if err != nil {
 		return d, err
@@ -92,7 +92,7 @@ func (h machineContacts) List(tx *access.Scope) (d Machines, _ error) {
 }
 
 // machine returns a machine's row, with its last contact and the problems seen in the last 24 hours.
-func (h machineContacts) machine(tx *access.Scope, m machines.Machine) Machine {
+func (h MachineContacts) machine(tx *access.Scope, m machines.Machine) Machine {
 	zone, c := page.Zone(tx.Params().Zone), h.contacts[m.Serial]
 	row := Machine{
 		Contact: contact(zone, c), ID: m.ID, Name: m.Name, Direction: people.Direction(m.Token), Revoked: m.Revoked,
@@ -201,7 +201,9 @@ func readBundle(tx *access.Scope, d *Bundle) error {
 	d.ReceivedUntil = latest.Time().Format(time.RFC3339Nano)
 	// List the most frequent unknown PINs.
 	d.WrongTime, d.Unreadable = len(wrong), len(unreadable)
-	mostFirst := slices.SortedFunc(maps.Keys(pins), func(a, b string) int { return cmp.Or(pins[b]-pins[a], cmp.Compare(a, b)) })
+	mostFirst := slices.SortedFunc(maps.Keys(pins), func(a, b string) int {
+		return cmp.Or(pins[b]-pins[a], cmp.Compare(a, b))
+	})
 	for _, pin := range mostFirst[:min(len(pins), maxListed)] {
 		d.PINs = append(d.PINs, UnknownPIN{PIN: pin, Lines: pins[pin]})
 	}

@@ -163,7 +163,7 @@ func offerDays(tx *access.Scope, child link.Child, card *FamilyCard) {
 
 // reportChild requests the leave entered in a sheet, and then redirects to the guardians' start page.
 func reportChild(r *page.Request, in *page.Form, _ *FamilyHome) (page.Next, error) {
-	n, err := leave.LeaveNote(in)
+	n, err := leave.ReadNote(in)
 	if err != nil {
 		return nil, err
 	}

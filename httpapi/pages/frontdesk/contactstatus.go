@@ -17,12 +17,12 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// contactStatuses records whether the parents of missing pupils were told. An open item is a status that needs a
+// ContactStatuses records whether the parents of missing pupils were told. An open item is a status that needs a
 // person's action, for example because the message failed or the pupil has no guardian's number.
 //
 // A page calls Keep inside its read transaction. It calls Complete after the transaction, because that may require a
 // request to the leader.
-type contactStatuses struct {
+type ContactStatuses struct {
 	all    notices.ContactStatuses
 	zone   page.Zone
 	today  attendance.Day
@@ -40,14 +40,14 @@ type pupilDay struct {
 }
 
 // NewContactStatuses returns empty contact statuses, which are valid only during the request r.
-func (s *Pages) NewContactStatuses(r *page.Request) *contactStatuses {
-	return &contactStatuses{report: sync.OnceValue(func() *notices.Report {
+func (s *Pages) NewContactStatuses(r *page.Request) *ContactStatuses {
+	return &ContactStatuses{report: sync.OnceValue(func() *notices.Report {
 		return s.Notices.LeadersReport(r.Context())
 	})}
 }
 
 // Keep stores the statuses, and reads everything else that their rows need from tx.
-func (t *contactStatuses) Keep(tx *access.Scope, all notices.ContactStatuses) (err error) {
+func (t *ContactStatuses) Keep(tx *access.Scope, all notices.ContactStatuses) (err error) {
 	t.all, t.mayFix = slices.Clone(all), make(map[uint64]bool)
 	t.zone, t.today = page.Zone(tx.Params().Zone), tx.Today()
 	t.days = make(map[pupilDay]string)
@@ -71,7 +71,7 @@ func (t *contactStatuses) Keep(tx *access.Scope, all notices.ContactStatuses) (e
 }
 
 // readContacts reads the buttons that contact the guardians of the open items, as far as the caller may see them.
-func (t *contactStatuses) readContacts(tx *access.Scope) error {
+func (t *ContactStatuses) readContacts(tx *access.Scope) error {
 	open := t.all.Open()
 	b := Rows{Tx: tx, tooMany: len(open) > maxContacts}
 	t.contacts = make(map[uint64]*ui.ContactButton)
@@ -89,7 +89,7 @@ func (t *contactStatuses) readContacts(tx *access.Scope) error {
 
 // readContactStatuses reads the contact statuses of the missing pupils in some class lists, and all open items of the
 // caller.
-func (s *Pages) readContactStatuses(tx *access.Scope, rolls []register.Roll, t *contactStatuses) error {
+func (s *Pages) readContactStatuses(tx *access.Scope, rolls []register.Roll, t *ContactStatuses) error {
 	all, err := s.Notices.ContactStatuses(tx, rolls)
 	if err != nil {
 		return err
@@ -99,14 +99,14 @@ func (s *Pages) readContactStatuses(tx *access.Scope, rolls []register.Roll, t *
 
 // Complete adds the holds: the reasons why the leader is delaying a message. It asks the leader only while a message
 // waits to be sent.
-func (t *contactStatuses) Complete() {
+func (t *ContactStatuses) Complete() {
 	if t.all.NeedHolds() {
 		t.all.ApplyHolds(t.report())
 	}
 }
 
 // Annotate notes beside each missing pupil of some lists whether the parents were told.
-func (t *contactStatuses) Annotate(lists ...[]Pupil) {
+func (t *ContactStatuses) Annotate(lists ...[]Pupil) {
 	type row struct {
 		user    uint64
 		date    string
@@ -129,7 +129,7 @@ func (t *contactStatuses) Annotate(lists ...[]Pupil) {
 }
 
 // told converts a status to the note that a pupil's row shows.
-func (t *contactStatuses) told(status notices.ContactStatus) Told {
+func (t *ContactStatuses) told(status notices.ContactStatus) Told {
 	return Told{
 		Status: string(status.Status), At: t.zone.Local(status.ToldAt), IsOpen: status.Status.IsOpen(),
 		IsUnsure:       status.Status == notices.StatusFailed && status.Message().Unsure > 0,
@@ -142,7 +142,7 @@ const maxUntoldNames = 3
 
 // Untold returns the summary of the open items, with at most maxRows rows. The latest days come first, and
 // within a day the pupils without a guardian's number come last. back is the path of the page that shows the rows.
-func (t *contactStatuses) Untold(maxRows int, back string) (u Untold) {
+func (t *ContactStatuses) Untold(maxRows int, back string) (u Untold) {
 	open := t.all.Open()
 	names.Sort(open, func(status notices.ContactStatus) string { return status.Pupil })
 	slices.SortStableFunc(open, func(a, b notices.ContactStatus) int {
@@ -165,7 +165,7 @@ func (t *contactStatuses) Untold(maxRows int, back string) (u Untold) {
 }
 
 // row returns the row of an open item, with its buttons.
-func (t *contactStatuses) row(status notices.ContactStatus, back string) UntoldRow {
+func (t *ContactStatuses) row(status notices.ContactStatus, back string) UntoldRow {
 	message := status.Message()
 	row := UntoldRow{
 		Subject: Subject{User: status.UserID, Date: status.Day.String(), Session: status.Session, Back: back},
@@ -185,7 +185,7 @@ func (t *contactStatuses) row(status notices.ContactStatus, back string) UntoldR
 
 // ReadOwnContactStatuses reads the open items for the caller's first page. An administrator gets only the items that
 // might not reach a teacher in time; see notices.ContactStatuses.Unattended.
-func (s *Pages) ReadOwnContactStatuses(tx *access.Scope, t *contactStatuses) error {
+func (s *Pages) ReadOwnContactStatuses(tx *access.Scope, t *ContactStatuses) error {
 	err := tx.NeedToTellParents()
 	if errors.Is(err, access.ErrNoDuty) {
 		return nil

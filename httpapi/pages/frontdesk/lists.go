@@ -289,7 +289,7 @@ func (b Rows) DeskRow(m register.Member, group string) (Pupil, error) {
 
 // addToDesk notes in the lists whether the parents were told, and adds an action for each pupil whose parents were not.
 // A pupil gets only one action, even with open messages from several days.
-func (t *contactStatuses) addToDesk(l deskLists, d *DeskBoard) {
+func (t *ContactStatuses) addToDesk(l deskLists, d *DeskBoard) {
 	t.Annotate(d.Found, d.AbsentList.Rows)
 	// Count the absent pupils whose parents were told. A message that the gateway has only accepted counts separately.
 	absent := make(map[uint64]attendance.DatedSession, l.absent.count)

@@ -26,7 +26,7 @@ import (
 // This file contains the page of notices: the automatic messages that tell guardians about a pupil's attendance. A
 // notice is held while there is a reason (a hold) to doubt it, such as a kiosk that has yet to send its check-ins.
 // Staff can send or discard held notices. An open item is a case that needs a person's action, such as a failed
-// message; see contactStatuses. The gateway is the external service that delivers messages, and the front desk is the
+// message; see ContactStatuses. The gateway is the external service that delivers messages, and the front desk is the
 // teacher on duty for the whole school.
 
 func (s *Pages) noticeRoutes() []auth.Route {
@@ -61,7 +61,7 @@ func decideNotices(discard bool, what string) page.Action[Notices] {
 }
 
 // readNoticeLine returns the front desk's summary of the notices. It asks the leader only while a notice waits.
-func (s *Pages) readNoticeLine(r *page.Request, statuses *contactStatuses) (line NoticeLine, err error) {
+func (s *Pages) readNoticeLine(r *page.Request, statuses *ContactStatuses) (line NoticeLine, err error) {
 	var all []notices.Item
 	var settings notices.Settings
 	read := func(report *notices.Report) error {

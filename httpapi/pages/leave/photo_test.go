@@ -17,6 +17,7 @@ import (
 
 func upload(p world.Parent, body string, status int, words ...string) string {
 	p.T.Helper()
+	//nolint:bodyclose // world.Read closes it
 	response, err := p.Client.Post(p.URL+world.MothersPhoto, world.PhotoMedia, strings.NewReader(body))
 	return p.Has(world.Read(p.T, response, err), status, words...)
 }

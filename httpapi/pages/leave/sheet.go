@@ -134,11 +134,11 @@ func parseLeaveKind(kind string) (attendance.Code, attendance.NoteReason) {
 // pickedDays returns the days of the ticked tiles.
 func pickedDays(values url.Values) (days []attendance.Day, _ error) {
 	for name := range values {
-		if !strings.HasPrefix(name, page.DayBox) {
+		if !strings.HasPrefix(name, dayBox) {
 			continue
 		}
 		day, err := page.ReadDay(values, name)
-		if err != nil || len(days) == page.MaxTiles {
+		if err != nil || len(days) == maxTiles {
 			return nil, invalid.New("when", invalid.NotDay)
 		}
 		days = append(days, day)
@@ -146,9 +146,9 @@ func pickedDays(values url.Values) (days []attendance.Day, _ error) {
 	return days, nil
 }
 
-// LeaveNote returns the note of a submitted sheet, without its user and state. It covers exactly the ticked days or the
+// ReadNote returns the note of a submitted sheet, without its user and state. It covers exactly the ticked days or the
 // typed dates.
-func LeaveNote(f *page.Form) (attendance.Note, error) {
+func ReadNote(f *page.Form) (attendance.Note, error) {
 	days, err := pickedDays(f.Values)
 	if err != nil {
 		return attendance.Note{}, err
@@ -183,7 +183,7 @@ func LeaveNote(f *page.Form) (attendance.Note, error) {
 
 // Create stores the note of a sheet, and returns it as the details of the success message.
 func Create(r *page.Request, in *page.Form, user uint64, state attendance.NoteState) (page.Details, error) {
-	note, err := LeaveNote(in)
+	note, err := ReadNote(in)
 	if err != nil {
 		return page.Details{}, err
 	}
@@ -214,3 +214,8 @@ func NoteDetails(note attendance.Note) (d page.Details) {
 	d.AddNote(note)
 	return d
 }
+
+const (
+	dayBox   = "on."                  // the field of a day's tile, followed by its date
+	maxTiles = attendance.MaxGaps + 1 // limit on the checked tiles of a submitted form
+)

@@ -10,8 +10,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/pages/page"
+	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/httpapi/pages/rollcall"
-	"github.com/hadir-school/hadir/httpapi/pages/schoolday"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/lessons"
 	"github.com/hadir-school/hadir/school/resend"
@@ -26,7 +26,7 @@ func meetingPath(id uint64) string { return fmt.Sprint("/meetings/", id) }
 
 // newMeetingPath returns the URL of the form for a group's current meeting.
 func newMeetingPath(group uint64) string {
-	return page.URL(schoolday.NewMeetingRoute, "group_id", fmt.Sprint(group))
+	return page.URL(paths.NewMeeting, "group_id", fmt.Sprint(group))
 }
 
 func (s *Pages) meetingRoutes() []auth.Route {
@@ -37,13 +37,13 @@ func (s *Pages) meetingRoutes() []auth.Route {
 	create := rollcall.Resendable(rollcall.NewLessonKind, saveMeeting)
 	change := rollcall.Resendable(rollcall.ChangedLessonKind, saveMeeting)
 	return []auth.Route{
-		page.Get(schoolday.NewMeetingRoute, self, fresh.Show).FromHome(),
-		page.Post(schoolday.NewMeetingRoute, self, fresh.Form(create)).WithBody(rollcall.MaxForm).FromHome(),
-		page.Get(schoolday.MeetingRoute, group, stored.Show).FromHome(),
-		page.Post(schoolday.MeetingRoute, group, stored.Form(change)).WithBody(rollcall.MaxForm).FromHome(),
-		page.Post(schoolday.MeetingRoute+"/delete", group,
+		page.Get(paths.NewMeeting, self, fresh.Show).FromHome(),
+		page.Post(paths.NewMeeting, self, fresh.Form(create)).WithBody(rollcall.MaxForm).FromHome(),
+		page.Get(paths.Meeting, group, stored.Show).FromHome(),
+		page.Post(paths.Meeting, group, stored.Form(change)).WithBody(rollcall.MaxForm).FromHome(),
+		page.Post(paths.Meeting+"/delete", group,
 			stored.Form(rollcall.Resendable(rollcall.DeletedLessonKind, deleteMeeting))).FromHome(),
-		page.Get(schoolday.MeetingsRoute, group, report.Show).FromHome(),
+		page.Get(paths.Meetings, group, report.Show).FromHome(),
 	}
 }
 
@@ -112,7 +112,7 @@ func describeMeeting(tx *access.Scope, draft lessons.Draft, d *Meeting) error {
 	d.ID, d.Action = draft.ID, meetingPath(draft.ID)
 	if draft.ID == 0 {
 		// A phone keeps one form for each URL, so the URL distinguishes two meetings of a day.
-		d.Action = page.URL(schoolday.NewMeetingRoute, "group_id", fmt.Sprint(draft.GroupID), "date",
+		d.Action = page.URL(paths.NewMeeting, "group_id", fmt.Sprint(draft.GroupID), "date",
 			draft.Day.String(),
 			"from", draft.From.String(), "until", draft.Until.String())
 		draft.Title = lessons.MeetingTitle(draft.GroupName)

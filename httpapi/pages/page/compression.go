@@ -5,7 +5,6 @@ import (
 	"net/url"
 	"slices"
 
-	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -45,12 +44,3 @@ func mayEcho(r *http.Request, status int) bool {
 	}
 	return false
 }
-
-// LeaveParam, DayBox and MaxTiles belong to the sheet: the dialog in which a user enters leave, with a tile for each
-// day.
-const (
-	LeaveParam = "leave" // opens the sheet; its value is sick or excused
-	DayBox     = "on."   // followed by the date of a tile
-
-	MaxTiles = attendance.MaxGaps + 1 // limit on the checked tiles of a submitted form
-)

@@ -56,3 +56,6 @@ func (r *Request) LongParam(name string) string {
 	}
 	return values.Get(name)
 }
+
+// LeaveParam opens the dialog in which a user enters leave. Its value is sick or excused.
+const LeaveParam = "leave"

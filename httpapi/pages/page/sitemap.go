@@ -26,11 +26,11 @@ var (
 // siteMap lists all pages of the administrator's menus, in order. It determines the menus, the active navigation tab,
 // the tabs of a page and the back link. A URL that it does not list belongs to the first menu.
 var siteMap = []menuSection{
-	{menu: AdminTab, key: "today", pages: []menuPage{
+	{menu: AdminTab, key: "today", pages: []MenuPage{
 		{Item: DashboardItem},
 		{Item: ui.HubItem{Key: "desk", Href: paths.Desk, Icon: "desk"}},
 	}},
-	{menu: AdminTab, key: "reports", pages: []menuPage{
+	{menu: AdminTab, key: "reports", pages: []MenuPage{
 		{Item: RiskItem},
 		{Item: ui.HubItem{Key: "timesheets", Href: paths.Timesheets, Icon: "clock"}},
 		{Item: JournalItem},
@@ -41,7 +41,7 @@ var siteMap = []menuSection{
 		}},
 	}},
 
-	{menu: DataTab, key: "people", pages: []menuPage{
+	{menu: DataTab, key: "people", pages: []MenuPage{
 		{
 			Item:  ui.HubItem{Key: "people", Href: paths.People, Icon: "me"},
 			parts: []string{paths.Import, paths.Imports, paths.Cards, paths.Barcodes},
@@ -49,7 +49,7 @@ var siteMap = []menuSection{
 		{Item: ui.HubItem{Key: "groups", Href: paths.Groups, Icon: "class"}, parts: []string{paths.AllLinks}},
 		{Item: ui.HubItem{Key: "duties", Href: paths.Duties, Icon: "desk"}},
 	}},
-	{menu: DataTab, key: "year", pages: []menuPage{
+	{menu: DataTab, key: "year", pages: []MenuPage{
 		{
 			Item:  ui.HubItem{Key: "time", Href: paths.Time, Icon: "clock"},
 			parts: []string{paths.Schedule, paths.Hours, paths.Bells, paths.Calendar},
@@ -57,7 +57,7 @@ var siteMap = []menuSection{
 		{Item: ui.HubItem{Key: "promotion", Href: paths.Promotion, Icon: "stairs"}},
 	}},
 
-	{menu: SettingsTab, key: "school", pages: []menuPage{
+	{menu: SettingsTab, key: "school", pages: []MenuPage{
 		{
 			Item:  ui.HubItem{Key: "profile", Href: paths.Params, Icon: "school"},
 			parts: []string{paths.FirstDay, paths.Letterhead, paths.Places, paths.Limits},
@@ -72,7 +72,7 @@ var siteMap = []menuSection{
 			parts: []string{paths.Address, paths.FromHome},
 		},
 	}},
-	{menu: SettingsTab, key: "server", pages: []menuPage{
+	{menu: SettingsTab, key: "server", pages: []MenuPage{
 		{Item: clusterItem, parts: []string{paths.Servers}, tabs: []pageTab{
 			{key: "live", path: paths.Cluster, isForTeachers: true},
 			{key: "replicas", path: paths.Replicas},
@@ -86,7 +86,7 @@ var siteMap = []menuSection{
 			{key: "refused", path: paths.Journal},
 		}},
 	}},
-	{menu: SettingsTab, key: "diagnostics", pages: []menuPage{
+	{menu: SettingsTab, key: "diagnostics", pages: []MenuPage{
 		{Item: ui.HubItem{Key: "export", Href: paths.Export, Icon: "database"}, parts: []string{"/api/docs"}},
 	}},
 }
@@ -95,11 +95,11 @@ var siteMap = []menuSection{
 type menuSection struct {
 	menu  ui.NavItem
 	key   string
-	pages []menuPage
+	pages []MenuPage
 }
 
-// menuPage is a row of a menu, with the URL paths that belong to it. Each path includes the paths below it.
-type menuPage struct {
+// MenuPage is a row of a menu, with the URL paths that belong to it. Each path includes the paths below it.
+type MenuPage struct {
 	Item  ui.HubItem
 	tabs  []pageTab // the tabs in the page's header
 	parts []string  // subpages, which the page's buttons open and which link back to it
@@ -118,16 +118,16 @@ func IsBelow(path, top string) bool {
 	return strings.HasPrefix(path+"/", strings.TrimSuffix(top, "/")+"/")
 }
 
-func (p menuPage) hasPart(path string) bool {
+func (p MenuPage) hasPart(path string) bool {
 	return slices.ContainsFunc(p.parts, func(part string) bool { return IsBelow(path, part) })
 }
 
-func (p menuPage) hasTab(path string) bool {
+func (p MenuPage) hasTab(path string) bool {
 	return slices.ContainsFunc(p.tabs, func(t pageTab) bool { return IsBelow(path, t.path) })
 }
 
 // named returns the page's row with the name that it has at this school.
-func (p menuPage) named(isSinglePC bool) ui.HubItem {
+func (p MenuPage) named(isSinglePC bool) ui.HubItem {
 	if p.Item == clusterItem && isSinglePC {
 		return singlePCItem
 	}
@@ -135,7 +135,7 @@ func (p menuPage) named(isSinglePC bool) ui.HubItem {
 }
 
 // Locate returns the menu and the page to which a path belongs. The page is zero if the site map lacks the path.
-func Locate(path string) (ui.NavItem, menuPage) {
+func Locate(path string) (ui.NavItem, MenuPage) {
 	for _, section := range siteMap {
 		for _, p := range section.pages {
 			if IsBelow(path, p.Item.Href) || p.hasTab(path) || p.hasPart(path) {
@@ -143,7 +143,7 @@ func Locate(path string) (ui.NavItem, menuPage) {
 			}
 		}
 	}
-	return AdminTab, menuPage{}
+	return AdminTab, MenuPage{}
 }
 
 // placeIn sets a frame's back link if path is a subpage, and its header tabs if path is a tab. It includes only the

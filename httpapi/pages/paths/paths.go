@@ -23,7 +23,6 @@ const (
 
 // These are the paths of the pages for the school day.
 const (
-
 	// First is the start page. The icon on a phone's home screen also opens it.
 	First = "/"
 
@@ -37,6 +36,11 @@ const (
 	CheckIn    = "/check-in"
 	Notices    = Desk + "/messages" // automatic messages to guardians
 	Online     = "/online"
+
+	// These are the routes of a club's meetings.
+	NewMeeting = "/meetings/new"
+	Meeting    = "/meetings/{id}"
+	Meetings   = "/groups/{id}/meetings"
 
 	// Day is the route of a person's day.
 	Day = "/people/{id}/days/{date}"

@@ -73,7 +73,7 @@ func readRollCall(r *page.Request, d *RollCall) (err error) {
 			return err
 		}
 		if call.Obstacle == register.OnlyMeets {
-			d.Meeting = page.URL(schoolday.NewMeetingRoute, "group_id", fmt.Sprint(d.ID), "date",
+			d.Meeting = page.URL(paths.NewMeeting, "group_id", fmt.Sprint(d.ID), "date",
 				call.Session.Day.String())
 		}
 		conflicts := overruled.openIn(call)

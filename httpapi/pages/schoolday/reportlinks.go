@@ -80,14 +80,6 @@ func OpenDayOf(tx *access.Scope, user uint64, day attendance.Day) (string, error
 	return DayOf(user, day), nil
 }
 
-// NewMeetingRoute, MeetingRoute and MeetingsRoute are the routes of the form for a new meeting, the form for a stored
-// meeting, and the report of a group's meetings.
-const (
-	NewMeetingRoute = "/meetings/new"
-	MeetingRoute    = "/meetings/{id}"
-	MeetingsRoute   = "/groups/{id}/meetings"
-)
-
 // SeesAny reports whether the caller may read the lessons of a list's teacher or group on the first or the last of some
 // days. sees comes from [access.Scope.SeesLessons].
 func SeesAny(sees func(attendance.Lesson) bool, l lessons.List, days attendance.DayRange) bool {

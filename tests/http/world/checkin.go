@@ -98,10 +98,10 @@ func (s School) GateScreen(groups ...uint64) (id uint64, scan func() string) {
 	return state.Screen, func() string { return proof.GateCode(state.Key, state.Screen, attendance.MillisOf(s.Clock.Now())) }
 }
 
-// phone returns the headers of a new check-in with a gate code.
-type phone func(code string) []string
+// Phone returns the headers of a new check-in with a gate code.
+type Phone func(code string) []string
 
-func NewPhone(t *testing.T) phone {
+func NewPhone(t *testing.T) Phone {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		t.Fatal(err)

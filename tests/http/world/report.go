@@ -272,7 +272,7 @@ func NewStaffWeek(t *testing.T) School {
 	return s
 }
 
-type timesheet struct {
+type Timesheet struct {
 	Name, Fingerprint string
 	Revision          int
 	Changed, Partial  bool
@@ -286,9 +286,9 @@ type timesheet struct {
 	}
 }
 
-func (s School) Timesheets(who int, query string) []timesheet {
+func (s School) Timesheets(who int, query string) []Timesheet {
 	s.T.Helper()
-	var list struct{ Items []timesheet }
+	var list struct{ Items []Timesheet }
 	if err := json.Unmarshal(s.Must(who, "GET /timesheets?"+query, "").Bytes, &list); err != nil {
 		s.T.Fatal(err)
 	}

@@ -17,8 +17,8 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
-// routeTable finds the route of a request without serving it.
-type routeTable []routePattern
+// RouteTable finds the route of a request without serving it.
+type RouteTable []routePattern
 
 // routePattern is a route with its compiled path.
 type routePattern struct {
@@ -27,7 +27,7 @@ type routePattern struct {
 	pattern *mux.Route
 }
 
-func NewRouteTable(routes []auth.Route) (table routeTable) {
+func NewRouteTable(routes []auth.Route) (table RouteTable) {
 	for _, route := range routes {
 		prefix, _, _ := strings.Cut(route.Path, "{")
 		table = append(table, routePattern{Route: route, prefix: prefix, pattern: mux.NewRouter().Path(route.Path)})
@@ -36,7 +36,7 @@ func NewRouteTable(routes []auth.Route) (table routeTable) {
 }
 
 // find returns the route of a request. As in the server, the first matching path wins, and GET also serves HEAD.
-func (table routeTable) find(r *http.Request) (_ auth.Route, found bool) {
+func (table RouteTable) find(r *http.Request) (_ auth.Route, found bool) {
 	first := slices.IndexFunc(table, func(p routePattern) bool {
 		return strings.HasPrefix(r.URL.Path, p.prefix) && p.pattern.Match(r, new(mux.RouteMatch))
 	})
@@ -57,19 +57,19 @@ func (table routeTable) find(r *http.Request) (_ auth.Route, found bool) {
 }
 
 // HasRoute implements presstest.Router.
-func (table routeTable) HasRoute(method, path string) bool {
+func (table RouteTable) HasRoute(method, path string) bool {
 	_, found := table.find(&http.Request{Method: method, URL: &url.URL{Path: path}})
 	return found
 }
 
 // IsOpenOutside reports whether the route of a request is open at the outside listener.
-func (table routeTable) IsOpenOutside(r *http.Request) bool {
+func (table RouteTable) IsOpenOutside(r *http.Request) bool {
 	route, found := table.find(r)
 	return found && route.Outside != auth.Closed
 }
 
 // FullTable returns the table of a demo, which contains every route.
-var FullTable = sync.OnceValue(func() routeTable {
+var FullTable = sync.OnceValue(func() RouteTable {
 	operator := &admin.Operator{Demo: &fakeDemo{}}
 	api := rest.New(rest.Config{Operator: operator, Accounts: []admin.Account{{}}})
 	site, err := pages.New(pages.Config{Operator: operator})

@@ -176,7 +176,7 @@ func (m *MySQL) Sessions(ctx context.Context, account string) (map[string]string
 	return states, rows.Err()
 }
 
-// EndSignIns ends the sign-ins of an account.
+// EndSessions ends the sessions of an account.
 func (m *MySQL) EndSessions(ctx context.Context, account string) error {
 	sessions, err := m.Sessions(ctx, account)
 	if err != nil {
