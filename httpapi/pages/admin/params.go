@@ -49,7 +49,8 @@ func switchPath(s settings.Switch) string {
 
 // commonZones are suggested. Any other zone may be typed.
 var commonZones = []string{
-	"Asia/Jakarta", "Asia/Pontianak", "Asia/Makassar", "Asia/Jayapura", "Asia/Singapore", "Asia/Kuala_Lumpur", "Asia/Dili",
+	"Asia/Jakarta", "Asia/Pontianak", "Asia/Makassar", "Asia/Jayapura", "Asia/Singapore", "Asia/Kuala_Lumpur",
+	"Asia/Dili",
 	"Asia/Manila", "Asia/Tokyo", "Australia/Perth", "Europe/Berlin", "UTC",
 }
 
@@ -247,7 +248,7 @@ func setSwitch[T any](s settings.Switch, path string) page.Action[T] {
 		if answer != "yes" && answer != "no" {
 			return nil, invalid.New(s.Name, invalid.Choice, "yes, no")
 		}
-		if _, err := r.Step(r.Context(), s.Put(answer == "yes")); err != nil {
+		if err := checklist.SetSwitch(r.Context(), r.Caller, s, answer == "yes"); err != nil {
 			return nil, err
 		}
 

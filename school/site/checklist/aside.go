@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
@@ -28,4 +29,10 @@ func SetAside(ctx context.Context, c *access.Caller, step string, isAside bool) 
 		}
 		return nil
 	})
+}
+
+// SetSwitch turns a switch on or off, as the answer to a question of the checklist or of the home page.
+func SetSwitch(ctx context.Context, c *access.Caller, s settings.Switch, on bool) error {
+	_, err := c.Step(ctx, s.Put(on))
+	return err
 }
