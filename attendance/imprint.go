@@ -39,8 +39,8 @@ func (u User) WithLabel(l Label) User {
 }
 
 // IsTypedFor reports whether a typed name and NIP belong to the staff member u. The NIPs decide if both are known.
-// Otherwise the typed name must contain the words of her name, as "Dra. Ratnasari, M.Pd." contains "Ratnasari". The
-// state machine depends on the result, so only ASCII letters may differ in case.
+// Otherwise the names must be equal without their titles: "Dra. Siti Aminah, M.Pd." is "Siti Aminah", but not "Siti".
+// The state machine depends on the result, so only ASCII letters may differ in case.
 func (l Label) IsTypedFor(u User) bool {
 	if u.Role == Student {
 		return false
@@ -48,19 +48,37 @@ func (l Label) IsTypedFor(u User) bool {
 	if l.NIP != "" && u.NIP != "" {
 		return strings.ReplaceAll(l.NIP, " ", "") == strings.ReplaceAll(u.NIP, " ", "")
 	}
-	return strings.Contains(spacedWords(l.Name), spacedWords(u.Name))
+	typed := withoutTitles(l.Name)
+	return len(typed) > 0 && slices.Equal(typed, withoutTitles(u.Name))
 }
 
-// spacedWords returns the words of a name, with ASCII letters in lower case and one space around each word.
-func spacedWords(name string) string {
+var (
+	// honorifics are the titles that precede a name.
+	honorifics = []string{"prof", "dr", "dra", "drs", "ir", "h", "hj", "kh", "k"}
+	// degreeStarts are the first words of the degrees that follow a name, such as S.Pd. or SE.
+	degreeStarts = []string{"s", "m", "se", "sh", "st", "mm", "spd", "mpd", "lc"}
+)
+
+// withoutTitles returns the words of a name, with ASCII letters in lower case. It drops honorifics and degrees.
+func withoutTitles(name string) []string {
+	name, _, _ = strings.Cut(name, ",")
 	lower := strings.Map(func(r rune) rune {
 		if 'A' <= r && r <= 'Z' {
 			return r - 'A' + 'a'
 		}
 		return r
 	}, name)
-	words := strings.FieldsFunc(lower, func(r rune) bool { return r == ' ' || r == '.' || r == ',' })
-	return " " + strings.Join(words, " ") + " "
+
+	words := strings.FieldsFunc(lower, func(r rune) bool { return r == ' ' || r == '.' })
+	for len(words) > 0 && slices.Contains(honorifics, words[0]) {
+		words = words[1:]
+	}
+	for i := 1; i < len(words); i++ { // The first word may be an initial, as in M. Yusuf.
+		if slices.Contains(degreeStarts, words[i]) {
+			return words[:i]
+		}
+	}
+	return words
 }
 
 // Fields returns pointers to the stored fields, for [EncodeRow] and [DecodeRow].

@@ -16,6 +16,9 @@ func TestTypedPrincipalIsRecognisedByNIPOrElseByName(t *testing.T) {
 		{"Siti Aminah", "", attendance.Teacher, true},
 		{"Bu Kepala", "197001", attendance.Admin, true},
 		{"Siti Aminah", "198002", attendance.Teacher, false},
+		{"Hj Siti Aminah S.Pd", "", attendance.Teacher, true},
+		{"Siti", "", attendance.Teacher, false},
+		{"Aminah", "", attendance.Teacher, false},
 		{"Siti Amin", "", attendance.Teacher, false},
 		{"Siti Aminah", "", attendance.Student, false},
 	} {

@@ -107,28 +107,27 @@ func (r reader) teachers(group uint64, day attendance.Day) (all []attendance.Use
 }
 
 // typedPrincipal returns the id of the staff member whom the letterhead names as the principal, or 0. Erasing that user
-// removes the typed name from revisions. An equal NIP decides, and otherwise the longest name.
+// removes the typed name from revisions. An equal NIP takes precedence over an equal name.
 func typedPrincipal(tx *store.ReadTx) (uint64, error) {
 	l, err := letterhead.Get(tx)
 	if err != nil || l.Principal == "" {
 		return 0, err
 	}
 
-	var named attendance.User
+	typed := attendance.Label{Name: l.Principal, NIP: l.NIP}
+	var named uint64
 	for id := uint64(1); id < tx.Meta().NextUser; id++ {
 		u, err := tx.User(id)
 		if err != nil {
 			return 0, err
 		}
-		if u.Role == attendance.Student || u.Erased || !l.Names(u) {
+		if u.Erased || !typed.IsTypedFor(u) {
 			continue
 		}
 		if l.HasNIPOf(u) {
 			return id, nil
 		}
-		if len(u.Name) > len(named.Name) {
-			named = u
-		}
+		named = cmp.Or(named, id)
 	}
-	return named.ID, nil
+	return named, nil
 }
