@@ -112,6 +112,7 @@ func TestFilesOfText(t *testing.T) {
 		"nis,nama\n\"=\"\"0026\"\"\",\"Ayu=\"":              "[] Ayu=/0026",
 		"nama\tkelas\tnis\nAyu\t\t26101":                    "[] Ayu/26101",
 		"nama,nis\nAndré,26101\nRen\xe9,26102\x1a":          "[] André/26101 René/26102",
+		"nama,nis,x\nMa’ruf,26101,\xe9":                     "[] !encoding",
 		"nama,nis\nAndr\x8e,26101":                          "[] !encoding",
 		"nama,nis\nAyu, S.Pd,26101\nBayu,=\"0026\"":         "[] !columns Bayu/0026",
 		"nama,nis,x\nAndr\x82,26101,\nBayu,26102,\x82":      "[] !encoding Bayu/26102",

@@ -24,8 +24,9 @@ func Decode(content []byte) (string, error) {
 
 var (
 	lineEnds = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
-	// misread matches what Windows-1252 makes of other code pages, as "AndrŽ" in Excel's CSV for Macintosh.
-	misread = regexp.MustCompile(`[‚ƒ„†‡ˆ‰‹˜›¤]|\p{Ll}[À-ÖØ-ÞŠŒŽ]|[À-ÿ]{4}`)
+	// misread matches what Windows-1252 makes of other code pages, as "AndrŽ" in Excel's CSV for Macintosh, and
+	// of a damaged line in UTF-8, as "Maâ€™ruf".
+	misread = regexp.MustCompile(`[‚ƒ„†‡ˆ‰‹˜›¤]|\p{Ll}[À-ÖØ-ÞŠŒŽ]|[À-ÿ]{4}|â€`)
 )
 
 // decode converts a text file to UTF-8. Without a byte order mark, each line is UTF-8 if it is valid as such, and
