@@ -55,8 +55,7 @@ func child(parent *kong.Node, name string) *kong.Node {
 
 func TestReferencePagesAreUpToDate(t *testing.T) {
 	root := model(t)
-	pages := commandPages(root)
-	pages["flags.md"] = flagsPage(root)
+	pages := map[string]string{"commands.md": commandsPage(root), "flags.md": flagsPage(root)}
 	for name, want := range pages {
 		path := filepath.Join(manualDir, name)
 		head, got, found := strings.Cut(readText(t, path), generatedMark)
@@ -83,43 +82,21 @@ func flagsPage(root *kong.Node) string {
 			shown = append(shown, f)
 		}
 	}
-	return table(nil, shown) + "\n`--help` omits the flags that exist for tests and the demo:\n" + table(nil, hidden)
+	return table(shown) + "\n`--help` omits the flags that exist for tests and the demo:\n" + table(hidden)
 }
 
-// commandPages returns the reference pages for the other commands, by file name: cluster operations, hosting, and test
-// tools. The sign-in flags and the usual --url are listed once.
-func commandPages(root *kong.Node) map[string]string {
+// commandsPage returns the list of all commands, and the flags for signing in. The other flags are left to --help.
+func commandsPage(root *kong.Node) string {
+	var rows strings.Builder
+	for _, c := range root.Leaves(false) {
+		fmt.Fprintf(&rows, "| `%s` | %s |\n", c.Path(), cell(c.Help))
+	}
+
 	own, signIn := splitAccess(child(root, "backup"))
 	url := own[slices.IndexFunc(own, func(f *kong.Flag) bool { return f.Name == "url" })]
-	signIn = slices.Insert(signIn, 0, url)
-	pages := map[string]string{
-		"commands.md": "\n## Signing in\n\nEvery command that signs in has these flags.\n" + table(nil, signIn),
-	}
-	for _, c := range root.Leaves(false) {
-		switch strings.Fields(c.Path())[0] {
-		case "serve":
-		case "demo", "compose-demo", "chaos", "bench":
-			pages["tools.md"] += section(c, url)
-		case "host":
-			pages["host-commands.md"] += section(c, url)
-		default:
-			pages["commands.md"] += section(c, url)
-		}
-	}
-	return pages
-}
-
-// section returns the reference of one command. It omits --url if that flag is the same as usualURL.
-func section(c *kong.Node, usualURL *kong.Flag) string {
-	help := cell(c.Help)
-	own, signIn := splitAccess(c)
-	if len(signIn) > 0 {
-		help += " It [signs in](commands.md#signing-in)."
-		own = slices.DeleteFunc(own, func(f *kong.Flag) bool {
-			return f.Name == usualURL.Name && f.Help == usualURL.Help && f.Default == usualURL.Default
-		})
-	}
-	return fmt.Sprintf("\n## %s\n\n%s\n%s", c.FullPath(), help, table(c.Positional, own))
+	return "\n| command | purpose |\n|---|---|\n" + rows.String() +
+		"\n## Signing in\n\nEvery command that signs in to a running cluster has these flags.\n" +
+		table(slices.Insert(signIn, 0, url))
 }
 
 // splitAccess separates the flags of a command from those that it has from an embedded access.
@@ -140,18 +117,12 @@ func splitAccess(c *kong.Node) (own, signIn []*kong.Flag) {
 	return own, signIn
 }
 
-// table returns a Markdown table of arguments and flags, or "" if there are none.
-func table(args []*kong.Positional, flags []*kong.Flag) string {
+// table returns a Markdown table of flags.
+func table(flags []*kong.Flag) string {
 	var rows strings.Builder
-	for _, a := range args {
-		fmt.Fprintf(&rows, "| `%s` | %s | %s |\n", a.Summary(), defaultOf(a), cell(a.Help))
-	}
 	for _, f := range flags {
 		usage := strings.TrimSpace("--" + f.Name + " " + strings.ReplaceAll(f.PlaceHolder, "|", `\|`))
 		fmt.Fprintf(&rows, "| `%s` | %s | %s |\n", usage, defaultOf(f.Value), cell(f.Help))
-	}
-	if rows.Len() == 0 {
-		return ""
 	}
 	return "\n| option | default | meaning |\n|---|---|---|\n" + rows.String()
 }
@@ -160,8 +131,6 @@ func defaultOf(v *kong.Value) string {
 	switch {
 	case v.Tag.Get("default") == "${hostname}":
 		return "the host name"
-	case v.Required:
-		return "required"
 	case v.Default == "":
 		return ""
 	}
@@ -235,8 +204,9 @@ func checkCommandLine(command *kong.Node, line string) error {
 		}
 		command = child(command, words[0])
 	}
+	flags := slices.Concat(command.AllFlags(false)...) // including the root's --help
 	for _, m := range flagName.FindAllStringSubmatch(line, -1) {
-		if !slices.ContainsFunc(command.Flags, func(f *kong.Flag) bool { return f.Name == m[1] }) {
+		if !slices.ContainsFunc(flags, func(f *kong.Flag) bool { return f.Name == m[1] }) {
 			return fmt.Errorf("%s has no flag %s", command.FullPath(), m[0])
 		}
 	}

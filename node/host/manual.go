@@ -1,7 +1,4 @@
 package host
 
-// Error messages cite these pages of the manual. The Debian package installs them at these paths.
-const (
-	recoveryPage   = "/usr/share/hadir/docs/operate/host-recovery.md"
-	threeHostsPage = "/usr/share/hadir/docs/operate/three-hosts.md"
-)
+// recoveryPage is the page of the manual that error messages cite. The Debian package installs it at this path.
+const recoveryPage = "/usr/share/hadir/docs/operate/host-recovery.md"

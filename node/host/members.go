@@ -56,7 +56,7 @@ func (h *Host) checkNoMembers(ctx context.Context, source Source, env string) er
 		conn, err := (&net.Dialer{Timeout: memberTime}).DialContext(ctx, "tcp", addr)
 		if err == nil {
 			return errors.Join(fmt.Errorf("a member still runs at %s, and a restore would create a second cluster: "+
-				"see %s", addr, threeHostsPage), conn.Close())
+				"see %s", addr, recoveryPage), conn.Close())
 		}
 		if _, isMalformed := errors.AsType[*net.AddrError](err); isMalformed {
 			return fmt.Errorf("HADIR_JOIN in %s: %w", h.envPath(source.School), err)
@@ -68,7 +68,7 @@ func (h *Host) checkNoMembers(ctx context.Context, source Source, env string) er
 	if !source.MembersGone {
 		return fmt.Errorf("%w, and a restore could create a second cluster: make sure that it stays off at %s, "+
 			"and then add --members-gone: see %s",
-			errSilentMembers, strings.Join(members, ", "), threeHostsPage)
+			errSilentMembers, strings.Join(members, ", "), recoveryPage)
 	}
 	return nil
 }

@@ -76,8 +76,7 @@ var All = []Suite{
 		"TestHostRecoversItsRemoteASchoolAndItself", "TestSchoolOnThreeHostsOutlivesOne").
 		with("systemd", "systemd-container", "dbus", "e2fsprogs", "rclone").
 		checks("deploy/host deploy/deb node/host node/local node/serve/hosted.go node/setup/port.go " +
-			"cmd/hadir/host.go school/site/hosting docs/operate/hosting.md docs/operate/host-recovery.md " +
-			"docs/operate/three-hosts.md"),
+			"cmd/hadir/host.go school/site/hosting docs/operate/hosting.md docs/operate/host-recovery.md"),
 	long("go-install", "./tests/system", "TestGoAloneInstallsAUsableBinary").
 		checks("go.mod cmd/hadir/version.go cmd/hadir/buildui.go demo/run.go ui/ui.go ui/assets.go " +
 			"ui/bundles.go ui/bundles ui/build ui/build.mjs ui/package.json ui/.npmrc ui/dist " +

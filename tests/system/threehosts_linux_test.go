@@ -11,7 +11,7 @@ import (
 
 const spreadSection = "Spread a school over three hosts"
 
-// TestSchoolOnThreeHostsOutlivesOne follows docs/operate/three-hosts.md.
+// TestSchoolOnThreeHostsOutlivesOne follows docs/operate/hosting.md and docs/operate/host-recovery.md.
 func TestSchoolOnThreeHostsOutlivesOne(t *testing.T) {
 	longtest.Only(t)
 	deb := isolateHosts(t)
