@@ -3,8 +3,16 @@
 //
 // Each fault is injected into a fresh deployment: three nodes behind nginx (configured from deploy/nginx), Redis,
 // MariaDB, and a dashboard in Chromium. Simulated users continuously check in, sign in, load a page and save roll
-// calls. The command prints a Markdown table, which docs/develop/performance.md explains. It fails if any data is
-// lost or duplicated.
+// calls. The command fails if any data is lost or duplicated.
+//
+// "Inbound dropped" blocks the connections that other nodes open to the faulty node, and "outbound dropped" blocks
+// those that it opens to them. nginx still reaches the node. A hung disk is a frozen file system.
+//
+// The command prints a Markdown table in seconds, which docs/develop/performance.md summarizes. An action lasts until
+// it succeeds, including retries, and a check-in that is only queued counts as failed. Most columns cover the period
+// from 15 s after the fault began: the 95th percentile of each action, the slowest action, the number of failed
+// actions, and the dashboard's largest delay. The last two show the slowest action before that period, and the
+// dashboard's largest delay without a warning during the whole run.
 package main
 
 import (

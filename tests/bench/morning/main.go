@@ -4,6 +4,9 @@
 // It reports the nodes' CPU time and memory, the latency from a card scan to the teacher's screen, and the cost of
 // individual requests. It also follows the links of the pages in every role, and lists the most expensive ones.
 //
+// In a history of several years, a third of the pupils leave each year. With -days 2190 and -pupils 15000, the state
+// takes 12 GB, and building and restoring it takes about two hours.
+//
 // Given several binaries, it measures them alternately, each on its own copy of the school. The first binary
 // determines which addresses are listed. All results are medians over the rounds.
 package main

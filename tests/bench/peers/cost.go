@@ -40,7 +40,15 @@ func (c config) measureTogether(ctx context.Context, m measurement, systems []sy
 	return errors.Join(errs...)
 }
 
-// cost measures the CPU time that all nodes together spend on a write.
+// cost measures the CPU time that all nodes together spend on a write. Compare only two systems in a run.
+//
+// The profile of a check-in is flat. These changes do not pay, as measured with 256 clients unless stated:
+//
+//   - GOGC=200 saves 4 %, but the nodes need 40 % more memory.
+//   - Forwarding a command without its own contexts saves 2 %, but the command would wait for a frozen leader.
+//   - fdatasync for the log saves 2 % with one client on ext4, but is untested under power loss without a journal.
+//   - Measuring a command without encoding it, and smaller nodes in the memtable, save 1 %, which is within the noise.
+//   - Profile-guided optimization saves nothing, and compiles every package twice.
 func cost(ctx context.Context, c config, running *cluster, _ string, add func(string, ...float64)) error {
 	for _, n := range c.clients {
 		if _, err := writeFor(ctx, running, n, warmUp); err != nil {

@@ -2,7 +2,7 @@
 // and how long a dashboard is out of date. It also counts the extra requests of the pages in a healthy cluster.
 //
 // Each trial gets a fresh cluster of three nodes, with or without nginx. The command prints the Markdown tables that
-// docs/develop/performance.md explains.
+// docs/develop/performance.md summarizes.
 package main
 
 import (
