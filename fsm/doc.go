@@ -206,6 +206,15 @@
 //   - From [attendance.MentionLevel] on, a save moves only what it said about each person. A row for which it stored
 //     nothing counts as listed, unless the person is already marked in the correct session (shiftobservations.go).
 //
+// A time correction does not move every detail:
+//
+//   - A moved check-in keeps its place, but loses its coordinates. A moved lesson keeps its start and end times.
+//   - If a moved duplicate had lowered a record's first_seen_at, that value stays, up to five minutes early.
+//   - If a misdated roll call was prefilled with the wrong day's late or sick code, and the teacher left it unchanged,
+//     the correct day does not get that code. Neither does it get an answer that lost a conflict on the wrong day.
+//   - A save from 0.7.0 or earlier moves with all marks that it repeated.
+//   - A moved absent mark does not replace a present mark that its save could not see, so that pupil stays present.
+//
 // # Retention and erasure
 //
 // A deletion spans many log entries. The leader proposes the daily Prune command while [store.ReadTx.PruneDue] reports
