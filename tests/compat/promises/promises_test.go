@@ -12,6 +12,11 @@
 // compare the commands, flags, metrics, pages, stream, webhook headers and SQL columns. Lists of people that the
 // release has imported must change nothing when the current binary imports them again.
 //
+// A guardian's link and a printed card must work after the upgrade and after the restore, and a sent message must not
+// be sent again. An API token must work after the upgrade, and is revoked by the restore. The story asserts the results
+// that the release must report, so that a comparison cannot pass on empty data. A restore makes the absences of the
+// lost session unknown, so open months are compared with the release's own restore.
+//
 // Any difference fails the test unless it is a listed exception. Closed months allow no exceptions. In an open month,
 // attendance codes may differ only between absent (A) and unknown (?). Stored data is compared in the current notation
 // for "?"; see unknown_test.go.
