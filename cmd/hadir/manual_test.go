@@ -55,7 +55,7 @@ func child(parent *kong.Node, name string) *kong.Node {
 
 func TestReferencePagesAreUpToDate(t *testing.T) {
 	root := model(t)
-	pages := map[string]string{"commands.md": commandsPage(root), "flags.md": flagsPage(root)}
+	pages := map[string]string{"commands.md": table(signInFlags(root)), "flags.md": table(serveFlags(root))}
 	for name, want := range pages {
 		path := filepath.Join(manualDir, name)
 		head, got, found := strings.Cut(readText(t, path), generatedMark)
@@ -72,31 +72,25 @@ func TestReferencePagesAreUpToDate(t *testing.T) {
 	}
 }
 
-// flagsPage returns the reference of hadir serve.
-func flagsPage(root *kong.Node) string {
-	var shown, hidden []*kong.Flag
-	for _, f := range child(root, "serve").Flags {
-		if f.Hidden {
-			hidden = append(hidden, f)
-		} else {
-			shown = append(shown, f)
+func TestManualNamesEveryCommand(t *testing.T) {
+	page := readText(t, filepath.Join(manualDir, "commands.md"))
+	for _, c := range model(t).Children {
+		if !c.Hidden && !regexp.MustCompile("`"+c.Name+"[ `]").MatchString(page) {
+			t.Errorf("commands.md lacks the command %s", c.Name)
 		}
 	}
-	return table(shown) + "\n`--help` omits the flags that exist for tests and the demo:\n" + table(hidden)
 }
 
-// commandsPage returns the list of all commands, and the flags for signing in. The other flags are left to --help.
-func commandsPage(root *kong.Node) string {
-	var rows strings.Builder
-	for _, c := range root.Leaves(false) {
-		fmt.Fprintf(&rows, "| `%s` | %s |\n", c.Path(), cell(c.Help))
-	}
+// serveFlags returns the flags of hadir serve, without those that exist for tests and the demo.
+func serveFlags(root *kong.Node) []*kong.Flag {
+	return slices.DeleteFunc(slices.Clone(child(root, "serve").Flags), func(f *kong.Flag) bool { return f.Hidden })
+}
 
+// signInFlags returns --url and the flags with which a command signs in.
+func signInFlags(root *kong.Node) []*kong.Flag {
 	own, signIn := splitAccess(child(root, "backup"))
 	url := own[slices.IndexFunc(own, func(f *kong.Flag) bool { return f.Name == "url" })]
-	return "\n| command | purpose |\n|---|---|\n" + rows.String() +
-		"\n## Signing in\n\nEvery command that signs in to a running cluster has these flags.\n" +
-		table(slices.Insert(signIn, 0, url))
+	return slices.Insert(signIn, 0, url)
 }
 
 // splitAccess separates the flags of a command from those that it has from an embedded access.
