@@ -316,6 +316,9 @@ linters:
         - pattern: \.(Caller|Request|Cluster|Node|API|Site|Pages|Authenticator)\.(Change|Propose|Step|Audit|AuditChange|Command|Submit)$
           pkg: ^github\.com/hadir-school/hadir/
           msg: only school proposes a command
+        - pattern: ^store\.ReadTx$
+          pkg: ^github\.com/hadir-school/hadir/store$
+          msg: a page reads through school
 
     staticcheck:
       # The default, less what only suggests another way to write the same.
@@ -348,6 +351,9 @@ linters:
         linters: [forbidigo]
       - path-except: ^httpapi/
         text: only school
+        linters: [forbidigo]
+      - path-except: ^httpapi/pages/
+        text: a page reads through school
         linters: [forbidigo]
       - path: _test\.go$
         linters: [forbidigo, unparam]

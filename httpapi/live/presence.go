@@ -182,7 +182,7 @@ func (l *Live) Present(r *auth.Request, how cluster.Read, after uint64, limit in
 				next = page[limit-1].UserID
 				return nil
 			}
-			user, err := s.User(id)
+			user, err := s.Profile(id)
 			switch {
 			case errors.Is(err, store.ErrNotFound):
 				continue // This node has not applied the user's creation yet.

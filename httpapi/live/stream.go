@@ -220,10 +220,10 @@ func (l *Live) recheck(c *access.Caller) func(context.Context) (stream.Audience,
 
 // checkWayIn returns access.ErrNoSignIn for a caller from the internet whom the school no longer admits.
 func checkWayIn(c *access.Caller, s *access.Scope) error {
-	if err := home.CheckSignIn(s.ReadTx, c); err != nil || !c.ThroughTunnel() {
+	if err := home.CheckSignIn(s, c); err != nil || !c.ThroughTunnel() {
 		return err
 	}
-	way, err := home.Read(s.ReadTx, s.Hosting())
+	way, err := home.Read(s, s.Hosting())
 	if err == nil && !way.IsOpenToMembers() {
 		return access.ErrNoSignIn
 	}

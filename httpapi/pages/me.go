@@ -34,17 +34,17 @@ func readMe(r *page.Request, d *Me) error {
 	}
 
 	err := r.ReadState(func(tx *access.Scope) error {
-		page.DropUnoffered(tx.ReadTx, d.Groups)
+		page.DropUnoffered(tx, d.Groups)
 		if r.Kind() != access.Teacher {
 			return nil
 		}
 		// work lists the pages for the teacher's responsibilities, with the start page first.
-		work, err := page.WorkOf(tx.ReadTx, r.User, attendance.MillisOf(r.Began))
+		work, err := page.WorkOf(tx, r.User, attendance.MillisOf(r.Began))
 		if err != nil {
 			return err
 		}
 		items := workWithoutTab(work)
-		if !settings.Gate.IsOn(tx.ReadTx) {
+		if !settings.Gate.IsOn(tx) {
 			if items, err = withoutGatePages(tx, items); err != nil {
 				return err
 			}

@@ -41,11 +41,11 @@ func readUndo(r *page.Request, d *UndoPage) error {
 		}
 		d.Kind, d.At = p.Kind.String(), page.Zone(tx.Params().Zone).Local(p.At)
 		d.IsUndone, d.Changes = p.IsUndone(), countSubjects(p)
-		if d.About, err = aboutAct(p).Text(tx.ReadTx, page.LangOf(r.Request)); err != nil {
+		if d.About, err = aboutAct(p).Text(tx, page.LangOf(r.Request)); err != nil {
 			return err
 		}
 		if p.By.Kind == attendance.UserPrincipal {
-			if d.By, err = page.NamesOf(tx.ReadTx)(p.By.ID); err != nil {
+			if d.By, err = page.NamesOf(tx)(p.By.ID); err != nil {
 				return err
 			}
 		}
@@ -116,7 +116,7 @@ func addUndoLines(tx *access.Scope, p undo.Plan, d *UndoPage) error {
 // nameInUndo returns the name of the person or the group of a change, or "" if the caller may not see it.
 func nameInUndo(tx *access.Scope, c undo.Change) (string, error) {
 	if c.UserID != 0 {
-		u, err := tx.User(c.UserID)
+		u, err := tx.Profile(c.UserID)
 		if err != nil {
 			return "", err
 		}

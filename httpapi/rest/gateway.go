@@ -51,7 +51,7 @@ func (a *API) getGateway(r *auth.Request) error {
 	}
 	var s notices.Settings
 	_, err := r.Read(how, func(tx *access.Scope) (err error) {
-		s, err = notices.StoredSettings(tx.ReadTx, a.ItemKeys)
+		s, err = notices.StoredSettings(tx, a.ItemKeys)
 		return err
 	})
 	switch {

@@ -219,7 +219,7 @@ func getBells(r *auth.Request) error {
 		if !s.HasLessons() {
 			return problem.NotFound("The school has no bell times, so lessons are off.")
 		}
-		bells, err = lessons.ReadBells(s.ReadTx)
+		bells, err = lessons.ReadBells(s)
 		return err
 	})
 	if err != nil {

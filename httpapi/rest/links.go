@@ -51,7 +51,7 @@ func readSlip(s *access.Scope, pupil uint64) (slip addressedSlip, err error) {
 	if slip.Slip, err = link.ReadSlip(s, pupil); err != nil {
 		return slip, err
 	}
-	slip.way, err = home.Read(s.ReadTx, s.Hosting())
+	slip.way, err = home.Read(s, s.Hosting())
 	return slip, err
 }
 

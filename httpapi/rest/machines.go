@@ -64,7 +64,7 @@ func (a *API) getMachines(r *auth.Request) error {
 	var unknown []machines.Contact
 	contacts := a.Machines.Contacts(r.Context())
 	fresh, err := r.Read(how, func(s *access.Scope) (err error) {
-		known, unknown, err = machines.List(s.ReadTx, contacts)
+		known, unknown, err = machines.List(s, contacts)
 		return err
 	})
 	if err != nil {

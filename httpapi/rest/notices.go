@@ -90,7 +90,7 @@ func (a *API) getNotices(r *auth.Request) error {
 		if len(items) > limit {
 			items, next = items[:limit], web.Cursor(items[limit-1].ID)
 		}
-		err = notices.AddNames(s.ReadTx, items)
+		err = notices.AddNames(s, items)
 		for _, n := range items {
 			page.Items = append(page.Items, jsonNotice(n))
 		}

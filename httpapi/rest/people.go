@@ -66,9 +66,13 @@ func (a *API) getUser(r *auth.Request) error {
 
 		out = userDetailJSON{userJSON: jsonUser(u), Groups: []membershipJSON{}, Memberships: []membershipJSON{}}
 		if s.Everyone() {
-			out.HasPassword = new(s.PasswordHash(id) != "")
+			has, err := s.HasPassword(id)
+			if err != nil {
+				return err
+			}
+			out.HasPassword = &has
 		}
-		groups, err := people.Memberships(s.ReadTx, id)
+		groups, err := people.Memberships(s, id)
 		if err != nil {
 			return err
 		}
@@ -290,7 +294,7 @@ func (a *API) getGroups(r *auth.Request) error {
 				next = groups[i-1].ID
 				break
 			}
-			page.Items = append(page.Items, jsonGroup(people.ReadGroup(s.ReadTx, g)))
+			page.Items = append(page.Items, jsonGroup(people.ReadGroup(s, g)))
 		}
 		return web.Cursor(next), nil
 	})
@@ -317,7 +321,7 @@ func (a *API) getGroup(r *auth.Request) error {
 		if hasDay {
 			out, err = people.ReadGroupOn(s, g, day)
 		} else {
-			out = people.ReadGroup(s.ReadTx, g)
+			out = people.ReadGroup(s, g)
 		}
 		return err
 	})
@@ -394,7 +398,7 @@ func (a *API) getTokens(r *auth.Request) error {
 	q := r.FreshQuery("limit", "cursor")
 	limit, after := q.Limit(), q.ID("cursor")
 	return sendList(r, q, func(s *access.Scope, page *web.List[tokenJSON]) (string, error) {
-		tokens, next, err := people.Tokens(s.ReadTx, after, limit)
+		tokens, next, err := people.Tokens(s, after, limit)
 		if err != nil {
 			return "", err
 		}

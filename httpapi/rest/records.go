@@ -99,7 +99,7 @@ func (a *API) getLogs(r *auth.Request) error {
 	q := r.FreshQuery(register.EventParams...)
 	events := register.ReadEvents(q)
 	return sendList(r, q, func(s *access.Scope, page *web.List[json.RawMessage]) (string, error) {
-		found, next, err := events.Page(s.ReadTx)
+		found, next, err := events.Page(s)
 		if err != nil {
 			return "", err
 		}
@@ -151,13 +151,8 @@ func (a *API) getStatsToday(r *auth.Request) error {
 	}
 	var out statsJSON
 	missing := r.Incomplete().Today() // Reasons why check-ins may be missing.
-	fresh, err := a.Day.Read(r.Context(), r.Caller, how, func(s *access.Scope, totals today.Totals) (err error) {
-		var stats store.DayStats
-		if s.Reach() > access.Own { // The caller may see other people.
-			stats = s.Stats(totals.Day)
-		} else {
-			stats, totals.People, err = today.OfUser(s.ReadTx, totals.Day, s.Viewer.ID, s.Now())
-		}
+	fresh, err := a.Day.Read(r.Context(), r.Caller, how, func(s *access.Scope, totals today.Totals) error {
+		stats, totals, err := today.Stats(s, totals)
 		if err != nil {
 			return err
 		}
@@ -247,7 +242,7 @@ func (a *API) getReviews(r *auth.Request) error {
 				item.Attendance = new(jsonAttendance(*v.Record))
 			}
 			if v.IsPhoneClaim() { // Many online check-ins of other users at that time suggest that the network worked.
-				others, err := checkin.Others(s.ReadTx, v)
+				others, err := checkin.Others(s, v)
 				if err != nil {
 					return "", err
 				}

@@ -169,7 +169,7 @@ func getRiskLimits(r *auth.Request) error {
 	}
 	var l risk.Limits
 	if _, err := r.Read(how, func(s *access.Scope) (err error) {
-		l, err = risk.ReadLimits(s.ReadTx)
+		l, err = risk.ReadLimits(s)
 		return err
 	}); err != nil {
 		return err

@@ -7,7 +7,6 @@ import (
 
 	"github.com/hadir-school/hadir/export/webhook"
 	"github.com/hadir-school/hadir/jobs"
-	"github.com/hadir-school/hadir/school/site/backups"
 )
 
 // newJobs creates this node's runner of background jobs, and its webhook sender. runJobs starts them. keys encrypt the
@@ -15,7 +14,7 @@ import (
 func (n *running) newJobs(keys [][]byte) {
 	n.jobs = jobs.New(jobs.Config{Peers: n.node, Clock: n.clock, Rand: rand.Reader, Log: n.log, Keys: keys, Redis: n.redis})
 	n.webhooks = webhook.New(webhook.Config{
-		Cluster: n.node, Clock: n.clock, Log: n.log, Hooks: n.hooks, IsCopy: backups.IsCopy,
+		Cluster: n.node, Clock: n.clock, Log: n.log, Hooks: n.hooks, IsCopy: isRestoredCopy,
 	})
 }
 

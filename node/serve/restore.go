@@ -73,6 +73,9 @@ func (n *running) restoreFile(ctx context.Context, path string) error {
 	return n.readAsLeader(ctx, read)
 }
 
+// isRestoredCopy implements IsCopy for the exporter and the webhooks.
+func isRestoredCopy(tx *store.ReadTx) (bool, error) { return backups.IsCopy(tx) }
+
 // isCopy implements mirror.Config.IsCopy. It reports whether the state is a restored backup that awaits confirmation.
 // To be safe, it also reports true if the state cannot be read.
 func (n *running) isCopy() bool {

@@ -241,7 +241,7 @@ func (n *running) start(ctx context.Context) error {
 	}
 	// The node also starts if a database is down.
 	n.exporter, err = export.Start(export.Config{
-		Cluster: n.node, Clock: n.clock, Log: n.log, Targets: n.targets, Hooks: n.hooks, IsCopy: backups.IsCopy,
+		Cluster: n.node, Clock: n.clock, Log: n.log, Targets: n.targets, Hooks: n.hooks, IsCopy: isRestoredCopy,
 	})
 	if err != nil {
 		return err

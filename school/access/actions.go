@@ -130,7 +130,7 @@ func (s *Scope) MayTakeRoll(group uint64, day attendance.Day) (bool, error) {
 	if err != nil || day < s.EarliestDayOfGroup(g) {
 		return false, err
 	}
-	closings, err := s.Closings(group, day.Only())
+	closings, err := s.tx.Closings(group, day.Only())
 	if err != nil || len(closings) > 0 {
 		return false, err
 	}
@@ -259,7 +259,7 @@ func (s *Scope) includes(w audience, user uint64) (bool, error) {
 		w.hasAny(oneself) && user == s.Viewer.ID,
 		w.hasAny(ownGroups) && slices.ContainsFunc(s.groups, isMember),
 		w.hasAny(actingClasses) && slices.ContainsFunc(s.duties.ActingClasses(), isMember),
-		w.hasAny(deviceGroups) && s.TakesPart(user, s.groups):
+		w.hasAny(deviceGroups) && s.tx.TakesPart(user, s.groups):
 		return true, nil
 	}
 
@@ -279,7 +279,7 @@ func (s *Scope) includes(w audience, user uint64) (bool, error) {
 	if !w.hasAny(pupils | activePeople) {
 		return false, nil
 	}
-	u, err := s.User(user)
+	u, err := s.tx.User(user)
 	if errors.Is(err, store.ErrNotFound) {
 		return false, nil
 	}

@@ -20,8 +20,10 @@ import (
 	"github.com/hadir-school/hadir/school/access/namesakes"
 	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/hosting"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -200,6 +202,12 @@ func (n *Cluster) CheckIndex(index uint64) error {
 		return problem.InvalidQuery(invalid.New("min_index", invalid.Future))
 	}
 	return nil
+}
+
+// ReadStructure runs f on a consistent state, for a response that has no caller or shows no personal data.
+func (n *Cluster) ReadStructure(ctx context.Context, how cluster.Read, f func(structure.Reader) error) error {
+	_, err := n.Node.Read(ctx, how, func(tx *store.ReadTx) error { return f(unchecked.ViewOf(tx)) })
+	return err
 }
 
 // Read runs f on a consistent state with the caller's permissions. A strong read also checks the sign-in again.

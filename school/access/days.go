@@ -62,7 +62,7 @@ func (s *Scope) readOwnPeriods() ([]taughtPeriod, error) {
 
 	// A present period lasts indefinitely, and a past period keeps its end. Until the state has a current day (dated),
 	// every period counts as present.
-	today, dated := s.Day()
+	today, dated := s.tx.Day()
 	s.taught = []taughtPeriod{}
 	for _, m := range all {
 		for _, p := range m.Days {
@@ -109,7 +109,7 @@ func (s *Scope) daysOf(user uint64, p attendance.DayRange) (days attendance.DayS
 	if err != nil {
 		return nil, err
 	}
-	memberships, err := s.DaysIn(user, p)
+	memberships, err := s.tx.DaysIn(user, p)
 	if err != nil {
 		return nil, err
 	}
@@ -186,7 +186,7 @@ func (s *Scope) OfferedGroups(p attendance.DayRange, chosen uint64) ([]uint64, e
 	}
 	var offered []taughtPeriod
 	for _, t := range taught {
-		calendar, err := classlist.GroupCalendar(s.ReadTx, t.group, p)
+		calendar, err := classlist.GroupCalendar(s.tx, t.group, p)
 		if err != nil {
 			return nil, err
 		}
@@ -210,7 +210,7 @@ func (s *Scope) groupsDuring(p attendance.DayRange, taught []taughtPeriod) ([]ui
 	}
 
 	if s.reaches(pupils) {
-		groups, err := s.GroupsDuring(p)
+		groups, err := s.tx.GroupsDuring(p)
 		if err != nil {
 			return nil, err
 		}
@@ -230,7 +230,7 @@ func (s *Scope) groupsDuring(p attendance.DayRange, taught []taughtPeriod) ([]ui
 // Monday of a class in which a pupil has school from Monday 22:00 to 06:00, and is refused Monday of the other classes.
 func (s *Scope) NeedGroupDuring(group uint64, p attendance.DayRange) error {
 	if s.grant.needsNight() {
-		members, err := s.MembersDuring(group, p)
+		members, err := s.tx.MembersDuring(group, p)
 		if err != nil {
 			return err
 		}
@@ -273,7 +273,7 @@ func (s *Scope) TaughtDuring(p attendance.DayRange) (people []uint64, _ error) {
 	}
 
 	for _, g := range groups {
-		members, err := s.MembersDuring(g, p)
+		members, err := s.tx.MembersDuring(g, p)
 		if err != nil {
 			return nil, err
 		}

@@ -21,6 +21,9 @@
 //
 // # Invariants
 //
+//   - A scope does not offer the store. A handler reads the structure of the school from it, and gets personal data
+//     only from functions that check the scope. Only the packages of school can import internal/unchecked, which
+//     returns the transaction.
 //   - On a route that concerns people, a handler must consult its scope before it can respond or propose a command.
 //   - Callers are cached until a user, device token, secret or session epoch changes, or a session ends. A revoked
 //     permission therefore applies to no later request.

@@ -6,8 +6,10 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -57,8 +59,8 @@ func enteredDuties(tx *store.ReadTx, user uint64, day attendance.Day) (duties []
 // another role. A removed user remains a holder only where she has signed a closed month.
 //
 // Holders determines who signs a document, so a vice-principal is not a holder of the principal's duty.
-func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) ([]attendance.User, error) {
-	return holders(tx, day, func(d attendance.Duty) bool { return d.Post == kind })
+func Holders(tx structure.Reader, kind attendance.DutyKind, day attendance.Day) ([]attendance.User, error) {
+	return holders(unchecked.Tx(tx), day, func(d attendance.Duty) bool { return d.Post == kind })
 }
 
 // holders is like [Holders], for the duties that match.
@@ -137,7 +139,7 @@ func signedBeforeRemoval(tx *store.ReadTx, u attendance.User, group uint64, day 
 // OnDuty returns the active teachers who have the permissions of a kind of duty today, sorted by id. For the
 // principal's duty, they include the vice-principals.
 func (s *Scope) OnDuty(kind attendance.DutyKind) ([]attendance.User, error) {
-	all, err := holders(s.ReadTx, s.Today(), func(d attendance.Duty) bool { return permissionsOf(d.Post) == kind })
+	all, err := holders(s.tx, s.Today(), func(d attendance.Duty) bool { return permissionsOf(d.Post) == kind })
 	if err != nil {
 		return nil, err
 	}
@@ -162,7 +164,8 @@ type Duties struct {
 //
 // If a class has school from Monday 22:00 to 06:00, Monday's duty ends on Tuesday at 06:00. If a session starts on
 // Tuesday at 00:30 and opens 90 minutes earlier, Tuesday's duty begins on Monday at 23:00.
-func DutiesAt(tx *store.ReadTx, u attendance.User, now attendance.Millis) (Duties, error) {
+func DutiesAt(state structure.Reader, u attendance.User, now attendance.Millis) (Duties, error) {
+	tx := unchecked.Tx(state)
 	zone := tx.Params().Zone
 	today, _ := zone.Day(now)
 	firstRecent, err := tx.FirstRecentDay(today)
@@ -283,4 +286,9 @@ func (s *Scope) Narrow(days attendance.DayRange) attendance.DayRange {
 		}
 	}
 	return days
+}
+
+// FindDuty returns the fact of a duty, or store.ErrNotFound.
+func FindDuty(state structure.Reader, id uint64) (attendance.Fact, error) {
+	return unchecked.Tx(state).Fact(attendance.DutyFact, id)
 }

@@ -18,7 +18,7 @@ func (c *Caller) Extend(ctx context.Context, device string) (token string, err e
 
 	// A strong read checks the session again. This node may not know yet that it has been ended.
 	_, err = c.Read(ctx, Strong, func(s *Scope) error {
-		secret, err := SignInSecret(s.ReadTx)
+		secret, err := SignInSecret(s.tx)
 		if err != nil {
 			return err
 		}

@@ -78,10 +78,10 @@ func (c *Caller) checkGuardian(tx *store.ReadTx) error {
 // readChild checks the sign-in of a guardian, and sets s.Viewer to the child. The guardian thus has the child's
 // permissions, and sees what the child would see.
 func (s *Scope) readChild() (err error) {
-	if err := s.caller.checkGuardian(s.ReadTx); err != nil {
+	if err := s.caller.checkGuardian(s.tx); err != nil {
 		return err
 	}
 	s.MarkChecked()
-	s.Viewer, err = s.User(s.caller.Child)
+	s.Viewer, err = s.tx.User(s.caller.Child)
 	return err
 }

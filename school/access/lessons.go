@@ -90,7 +90,7 @@ func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 // and teaches there. A head is assumed to teach, except for a counsellor or a member of the non-teaching staff. Those
 // count only if they have entered a recent lesson in the group.
 func (s *Scope) replacesTeachingHead(l attendance.Lesson) (bool, error) {
-	people, err := s.PeopleDuring(l.GroupID, l.Days())
+	people, err := s.tx.PeopleDuring(l.GroupID, l.Days())
 	if err != nil || !slices.Contains(people[store.Responsible], l.ForID) {
 		return false, err
 	}
@@ -100,11 +100,11 @@ func (s *Scope) replacesTeachingHead(l attendance.Lesson) (bool, error) {
 		return hasTaught, err
 	}
 
-	head, err := s.User(l.ForID)
+	head, err := s.tx.User(l.ForID)
 	if err != nil {
 		return false, err
 	}
-	duties, err := dutiesOn(s.ReadTx, head, l.Day)
+	duties, err := dutiesOn(s.tx, head, l.Day)
 	if err != nil {
 		return false, err
 	}
@@ -116,7 +116,7 @@ func (s *Scope) replacesTeachingHead(l attendance.Lesson) (bool, error) {
 func (s *Scope) HasTaught(teacher, group uint64, day attendance.Day) (bool, error) {
 	days := attendance.DayRange{Since: day - LessonLookBack, Until: day + 1}
 	isOfTeacher := func(slot attendance.Slot) bool { return slot.TeacherID == teacher }
-	for _, err := range s.LessonsOf([]uint64{group}, days, isOfTeacher) {
+	for _, err := range s.tx.LessonsOf([]uint64{group}, days, isOfTeacher) {
 		return err == nil, err
 	}
 	return false, nil

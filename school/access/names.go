@@ -43,7 +43,7 @@ func (s *Scope) nameAmong(among namesakes.Among, id uint64, name string) string 
 // withLabel appends a label if the user has namesakes. The label shows a whole pupil number only to a caller who may
 // see it.
 func (s *Scope) withLabel(among namesakes.Among, id uint64, name string) (string, error) {
-	set, err := s.caller.namesakes.Find(s.ReadTx, id, name, among)
+	set, err := s.caller.namesakes.Find(s.tx, id, name, among)
 	if err != nil || set.IsEmpty() {
 		return name, err
 	}

@@ -21,7 +21,7 @@ func (s *Scope) Reissues(pupil uint64) (bool, error) {
 		return false, err
 	}
 
-	u, err := s.User(pupil)
+	u, err := s.tx.User(pupil)
 	if err != nil {
 		return false, err
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/store"
@@ -24,12 +25,16 @@ var (
 // that receives it. A handler asks it whom the caller may see: for the teacher of 7A, Need accepts a pupil of 7A, and
 // refuses a pupil of 7B with a problem, an error that can be shown to the caller.
 //
+// A scope reads the structure of the school freely; see [structure.Reader]. Personal data comes from methods that check
+// the permissions, such as [Scope.User], and from the other packages of school.
+//
 // A new scope has the permissions that apply to everything a route offers. [Scope.ToView] and the other methods that
 // are named after an action return a scope that also has the permissions for that action.
 type Scope struct {
-	*store.ReadTx
+	structureView
 	Viewer attendance.User // the caller; zero for a device, and the child for a guardian
 
+	tx         *store.ReadTx
 	caller     *Caller
 	capacities capacities     // the caller's roles and duties, which select rows of the table in permissions.go
 	duties     Duties         // a teacher's extra tasks at this time, such as front desk or substitute
@@ -45,9 +50,12 @@ type Scope struct {
 	knownClass uint64
 }
 
+// structureView is a name for an embedded field that other packages cannot select.
+type structureView = unchecked.View
+
 // scope reads the caller's permissions again, because the state may be newer than when the request was admitted.
 func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
-	s := &Scope{ReadTx: tx, caller: c}
+	s := &Scope{structureView: unchecked.ViewOf(tx), tx: tx, caller: c}
 	s.root = s
 	var err error
 	switch {
@@ -86,10 +94,10 @@ func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
 
 // readUser reads the caller and the caller's duties.
 func (s *Scope) readUser() error {
-	if err := s.caller.checkAPIToken(s.ReadTx); err != nil {
+	if err := s.caller.checkAPIToken(s.tx); err != nil {
 		return err
 	}
-	u, err := s.User(s.caller.User.ID)
+	u, err := s.tx.User(s.caller.User.ID)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
 		return ErrNoSignIn
@@ -102,13 +110,13 @@ func (s *Scope) readUser() error {
 	}
 
 	s.Viewer = u
-	s.duties, err = DutiesAt(s.ReadTx, u, s.Now())
+	s.duties, err = DutiesAt(s, u, s.Now())
 	return err
 }
 
 // readDevice reads the groups of a device. A deleted group stays among them, and has no members.
 func (s *Scope) readDevice() error {
-	token, err := s.Token(s.caller.Device.ID)
+	token, err := s.tx.Token(s.caller.Device.ID)
 	if err := checkDevice(token, err); err != nil {
 		return err
 	}
@@ -263,7 +271,7 @@ func (s *Scope) Visible(after uint64, limit int) []uint64 {
 		ids = append(ids, s.Viewer.ID)
 	}
 	for _, g := range s.groups {
-		ids = append(ids, s.People(g, store.Member, after, limit)...)
+		ids = append(ids, s.tx.People(g, store.Member, after, limit)...)
 	}
 	slices.Sort(ids)
 	ids = slices.Compact(ids)
@@ -274,7 +282,7 @@ func (s *Scope) Visible(after uint64, limit int) []uint64 {
 func (s *Scope) scanVisible(after uint64, limit int) (ids []uint64) {
 	// User ids are consecutive. id > after guards against an overflow.
 	for id := after + 1; id > after && id < s.Meta().NextUser && len(ids) < limit; id++ {
-		if s.Sees(id) && !s.IsRemoved(id) {
+		if s.Sees(id) && !s.tx.IsRemoved(id) {
 			ids = append(ids, id)
 		}
 	}

@@ -177,7 +177,7 @@ func (c *Caller) SignIns(s *Scope, user uint64, device string) (valid []ListedSi
 	if err := s.Need(user); err != nil {
 		return nil, err
 	}
-	u, err := s.User(user)
+	u, err := s.tx.User(user)
 	if err != nil {
 		return nil, err
 	}
@@ -186,7 +186,7 @@ func (c *Caller) SignIns(s *Scope, user uint64, device string) (valid []ListedSi
 		own.Expires, own.Device = c.Expires, device
 		valid = append(valid, ListedSignIn{SignIn: own, Current: true})
 	}
-	stored, err := s.SignIns(user)
+	stored, err := s.tx.SignIns(user)
 	if err != nil {
 		return nil, err
 	}

@@ -42,7 +42,7 @@ func (c *Caller) EndSignIn(ctx context.Context, key string, user uint64, id stri
 
 	var stored store.SignIn
 	err = c.Find(ctx, func(s *Scope) (err error) {
-		stored, err = s.SignIn(user, attendance.SignInID(number))
+		stored, err = s.tx.SignIn(user, attendance.SignInID(number))
 		return err
 	})
 	if err != nil {

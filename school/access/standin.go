@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -35,12 +37,12 @@ type StandIn struct {
 
 // StandIns returns the caller's duties as a stand-in on a day, by id.
 func (s *Scope) StandIns(day attendance.Day) ([]StandIn, error) {
-	return standIns(s.ReadTx, day.Only(), func(user uint64) bool { return user == s.Viewer.ID })
+	return standIns(s.tx, day.Only(), func(user uint64) bool { return user == s.Viewer.ID })
 }
 
 // ComingStandIns returns the caller's duties as a stand-in that begin after today, by id.
 func (s *Scope) ComingStandIns() ([]StandIn, error) {
-	all, err := standIns(s.ReadTx, (s.Today() + 1).Onwards(), func(user uint64) bool { return user == s.Viewer.ID })
+	all, err := standIns(s.tx, (s.Today() + 1).Onwards(), func(user uint64) bool { return user == s.Viewer.ID })
 	if err != nil {
 		return nil, err
 	}
@@ -48,8 +50,8 @@ func (s *Scope) ComingStandIns() ([]StandIn, error) {
 }
 
 // StandInsOn returns the stand-ins of all classes on a day, by id.
-func StandInsOn(tx *store.ReadTx, day attendance.Day) ([]StandIn, error) {
-	return StandInsDuring(tx, day.Only())
+func StandInsOn(tx structure.Reader, day attendance.Day) ([]StandIn, error) {
+	return StandInsDuring(unchecked.Tx(tx), day.Only())
 }
 
 // StandInsDuring returns the stand-ins of all classes on any of some days, by id.

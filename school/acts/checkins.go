@@ -3,6 +3,7 @@ package acts
 import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // This file writes the activity log's lines about check-ins and check-outs, and about the decisions of their reviews.
@@ -58,7 +59,7 @@ func (w *writer) whyUnlisted(seq uint64, t attendance.Tap) []string {
 	if t.Reason == attendance.OfflineClaim { // The text of this reason announces a review.
 		cause = w.lang.Text("log.offline")
 	}
-	if w.tx.IsOpen(seq) {
+	if unchecked.Tx(w.tx).IsOpen(seq) {
 		return []string{cause, w.lang.Text("log.no_review")}
 	}
 	return []string{cause, w.lang.Text("log.decided")}

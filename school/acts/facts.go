@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // This file writes the activity log's lines about facts, as in "Sri took the roll call of 7A". A deed is the name of a
@@ -164,7 +165,7 @@ func (w *writer) note(c command, deed string, n attendance.Note) Line {
 
 // photo describes a change to the photo of the letter that belongs to a note. The note may have been deleted since.
 func (w *writer) photo(e attendance.Event, deed string, note uint64) Line {
-	f, err := w.tx.Fact(attendance.NoteFact, note)
+	f, err := unchecked.Tx(w.tx).Fact(attendance.NoteFact, note)
 	if !w.ok(err) {
 		return Line{Sentence: w.sentence(e, deed, w.user(0))}
 	}
@@ -273,14 +274,14 @@ func (w *writer) rollCounts(call attendance.RollCall, a *act) string {
 // For example, a roll call at 07:15 marks Ani, Budi and Citra absent. Ani has a note from 06:20, so she is sick. Budi
 // checked in at 06:50, so he is only not in the room. Nothing else is known about Citra, so she is absent.
 func (w *writer) codeOfMissing(user uint64, call attendance.RollCall, seq uint64) attendance.Code {
-	facts, errFacts := w.tx.FactsAbout(user, call.Days())
-	seen, err := w.tx.Observations(user, call.Days())
+	facts, errFacts := unchecked.Tx(w.tx).FactsAbout(user, call.Days())
+	seen, err := unchecked.Tx(w.tx).Observations(user, call.Days())
 	if !w.ok(errFacts) || !w.ok(err) {
 		return 0
 	}
 	// A pupil who had checked in that day, or whom a teacher had marked present, may be elsewhere in the school.
 	midnight := w.tx.Params().Zone.At(call.Day, 0)
-	_, arrival := w.tx.Neighbours(user, attendance.In, midnight, attendance.DayMillis)
+	_, arrival := unchecked.Tx(w.tx).Neighbours(user, attendance.In, midnight, attendance.DayMillis)
 	wasTicked := slices.ContainsFunc(seen, func(o attendance.Observed) bool { return o.IsTick() && o.Seq < seq })
 	if arrival != nil && arrival.Seq < seq || wasTicked {
 		return 0

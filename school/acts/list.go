@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/store"
 )
@@ -47,7 +48,7 @@ func Read(s *access.Scope, q Query, lang Language) (Page, error) {
 		return Page{}, err
 	}
 	w := &writer{tx: s, lang: lang}
-	if w.earlier, err = earlierVersions(s.ReadTx, found); err != nil {
+	if w.earlier, err = earlierVersions(unchecked.Tx(s), found); err != nil {
 		return Page{}, err
 	}
 
@@ -59,7 +60,7 @@ func Read(s *access.Scope, q Query, lang Language) (Page, error) {
 
 // find returns the acts of a page, and the page without its rows. It searches a limited number of events.
 func (q Query) find(s *access.Scope, limit uint64) (found []*act, page Page, _ error) {
-	first, last, err := q.bounds(s.ReadTx)
+	first, last, err := q.bounds(unchecked.Tx(s))
 	if err != nil {
 		return nil, page, err
 	}
@@ -72,7 +73,7 @@ func (q Query) find(s *access.Scope, limit uint64) (found []*act, page Page, _ e
 			(q.Who == "" || named.isIn(e))
 	}
 
-	for a, err := range actsUpTo(s.ReadTx, last) {
+	for a, err := range actsUpTo(unchecked.Tx(s), last) {
 		if err != nil {
 			return nil, page, err
 		}
@@ -139,7 +140,7 @@ func findNamed(s *access.Scope, text string) (named, error) {
 	for _, u := range matches[0].Users {
 		n.users[u.ID] = true
 	}
-	for u, err := range s.UsersWithRemoved() {
+	for u, err := range unchecked.Tx(s).UsersWithRemoved() {
 		if err != nil {
 			return n, err
 		}
@@ -149,7 +150,7 @@ func findNamed(s *access.Scope, text string) (named, error) {
 	}
 
 	for id := uint64(1); id < s.Meta().NextToken; id++ { // Tokens are never deleted.
-		t, err := s.Token(id)
+		t, err := unchecked.Tx(s).Token(id)
 		if err != nil {
 			return n, err
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/undo"
 )
 
@@ -22,7 +23,7 @@ func (w *writer) undo(steps ...command) Line {
 
 	e := steps[0].Event
 	l := Line{Sentence: w.sentence(e, e.Type.String(), name(w.lang.Text("log.act."+sum.Kind.String())))}
-	if first, err := w.tx.Event(sum.Act); w.ok(err) {
+	if first, err := unchecked.Tx(w.tx).Event(sum.Act); w.ok(err) {
 		if call, isRollCall := contentOf(first).(attendance.RollCall); isRollCall {
 			l.Group = call.GroupID
 			l.add(w.group(call.GroupID).String(), w.days(call.Days()))
@@ -39,7 +40,7 @@ func (w *writer) undo(steps ...command) Line {
 
 // undoState returns seq if the reader can undo the act of that event, and reports whether the act was undone.
 func (w *writer) undoState(seq uint64) (offered uint64, isUndone bool) {
-	act, err := w.tx.ActOf(seq)
+	act, err := unchecked.Tx(w.tx).ActOf(seq)
 	if !w.ok(err) {
 		return 0, false
 	}
@@ -54,7 +55,7 @@ func (w *writer) namedKind(c command) attendance.ActKind {
 	if c.named.Act == 0 {
 		return 0
 	}
-	act, err := w.tx.ActOf(c.Seq)
+	act, err := unchecked.Tx(w.tx).ActOf(c.Seq)
 	if !w.ok(err) {
 		return 0
 	}

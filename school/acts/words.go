@@ -9,6 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -133,7 +134,7 @@ func (w *writer) actor(e attendance.Event) phrase {
 
 // nameOf returns the name of a user, or "" for one who is erased or unknown.
 func (w *writer) nameOf(id uint64) string {
-	u, err := w.tx.User(id)
+	u, err := unchecked.Tx(w.tx).User(id)
 	if !w.ok(err) || u.Erased {
 		return ""
 	}
@@ -153,7 +154,7 @@ func (w *writer) user(id uint64) phrase { return w.named(w.nameOf(id), "log.name
 // pupil returns a user with their class on a day, if they have one.
 func (w *writer) pupil(id uint64, day attendance.Day) phrase {
 	p := w.user(id)
-	groups, err := w.tx.ListedGroups(id, day)
+	groups, err := unchecked.Tx(w.tx).ListedGroups(id, day)
 	if !w.ok(err) || w.nameOf(id) == "" {
 		return p
 	}
@@ -194,7 +195,7 @@ func (w *writer) group(id uint64) phrase {
 
 // token returns the name of the device or the API token with an id.
 func (w *writer) token(id uint64) phrase {
-	t, err := w.tx.Token(id)
+	t, err := unchecked.Tx(w.tx).Token(id)
 	if !w.ok(err) {
 		return plain(w.lang.Text("log.no_device"))
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/parents/link"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/reports/monthend"
@@ -127,9 +128,9 @@ func (x Closing) run(ctx context.Context, c *access.Caller) Outcome {
 func (t Task) size(s *access.Scope) (int, error) {
 	switch t.Kind {
 	case Promote:
-		return countMembers(s.ReadTx, slices.Collect(maps.Keys(t.Promotions.Targets))), nil
+		return countMembers(unchecked.Tx(s), slices.Collect(maps.Keys(t.Promotions.Targets))), nil
 	case UndoPromotions:
-		return countMembers(s.ReadTx, t.Classes), nil
+		return countMembers(unchecked.Tx(s), t.Classes), nil
 	case SettleLeavers:
 		leavers, err := people.OtherLeavers(s)
 		return len(leavers), err

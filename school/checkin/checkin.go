@@ -14,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/checkin/area"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -134,11 +135,11 @@ func resolveScan(ctx context.Context, c *access.Caller, req *Request) error {
 		return nil
 	}
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
-		card, err := inEitherBase(s.ReadTx, *req)
+		card, err := inEitherBase(unchecked.Tx(s), *req)
 		if err != nil {
 			return err
 		}
-		req.Body.Badge, err = badgeOf(s.ReadTx, req.Scan, card)
+		req.Body.Badge, err = badgeOf(unchecked.Tx(s), req.Scan, card)
 		return err
 	})
 	return err
@@ -184,7 +185,7 @@ func resolveDirection(ctx context.Context, c *access.Caller, req *Request, body 
 		return nil
 	}
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
-		return followSchedule(s.ReadTx, c.Principal(), *req, body)
+		return followSchedule(unchecked.Tx(s), c.Principal(), *req, body)
 	})
 	return err
 }

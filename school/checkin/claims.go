@@ -9,6 +9,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -33,13 +35,13 @@ func (svc *Service) withClaim(
 	var cutoff attendance.Millis
 	var facts attendance.EvalInput
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
-		cutoff, err = s.Cutoff(attendance.MaxClaimAge, received)
+		cutoff, err = unchecked.Tx(s).Cutoff(attendance.MaxClaimAge, received)
 		if err != nil || at < cutoff {
 			return err
 		}
 
 		day, _ := s.Params().Zone.Day(at)
-		register, err := s.Register(day.Only())
+		register, err := unchecked.Tx(s).Register(day.Only())
 		if err != nil {
 			return err
 		}
@@ -81,13 +83,13 @@ const othersMargin attendance.Millis = 60_000
 
 // Others returns how many online check-ins of other users the whole school recorded around the times of some claims. A
 // high number suggests that the network worked. The claims must be of one day, ascending by time, and at least one.
-func Others(tx *store.ReadTx, claims ...Review) (n int, err error) {
+func Others(tx structure.Reader, claims ...Review) (n int, err error) {
 	first, last := claims[0].Tap, claims[len(claims)-1].Tap
 	// Read the day's records newest first, from just after the margin of the last claim.
 	q := store.Query{From: last.Day, To: last.Day, Before: store.Cursor{Day: last.Day, At: last.At + othersMargin + 1}, Limit: 50}
 	for !q.Before.IsZero() {
 		var page []attendance.Record
-		if page, q.Before, err = tx.Attendances(q); err != nil {
+		if page, q.Before, err = unchecked.Tx(tx).Attendances(q); err != nil {
 			return 0, err
 		}
 		for _, r := range page {
@@ -145,7 +147,7 @@ func Outages(s *access.Scope, reviews []Review) (all []Outage, err error) {
 			for _, r := range run {
 				o.Delivered = max(o.Delivered, r.Tap.Claim)
 			}
-			if o.Others, err = Others(s.ReadTx, run...); err != nil {
+			if o.Others, err = Others(s, run...); err != nil {
 				return nil, err
 			}
 			all = append(all, o)

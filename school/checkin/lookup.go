@@ -8,7 +8,9 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/queue"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -25,11 +27,11 @@ func LikelyDuplicate(ctx context.Context, c *access.Caller, e store.OutboxEntry)
 	}
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		at := queuedAt(e, b)
-		user, err := s.UserOf(b)
+		user, err := unchecked.Tx(s).UserOf(b)
 		if err != nil {
 			return err
 		}
-		prev, next := s.Neighbours(user, b.Kind, at, s.Params().Window)
+		prev, next := unchecked.Tx(s).Neighbours(user, b.Kind, at, s.Params().Window)
 		likely = s.Params().Conflict(at, prev, next) != nil
 		return nil
 	})
@@ -65,14 +67,16 @@ func (svc *Service) waitingEntries(yield func(store.OutboxEntry, error) bool) {
 }
 
 // Waiting returns each user's latest check-in in the interval [from, until) that is queued on this node.
-func (svc *Service) Waiting(tx *store.ReadTx, from, until attendance.Millis) (map[uint64]attendance.Sighting, error) {
+func (svc *Service) Waiting(
+	tx structure.Reader, from, until attendance.Millis,
+) (map[uint64]attendance.Sighting, error) {
 	latest := make(map[uint64]attendance.Sighting)
 	for e, err := range svc.waitingEntries {
 		if err != nil {
 			return nil, err
 		}
 		b := e.CheckIn()
-		user, err := tx.UserOf(b)
+		user, err := unchecked.Tx(tx).UserOf(b)
 		if err != nil {
 			return nil, err
 		}
@@ -152,14 +156,14 @@ func decision(s *access.Scope, who attendance.Principal, key string) (out attend
 			return out, err
 		}
 	}
-	row, known, err := s.Key(who, key)
+	row, known, err := unchecked.Tx(s).Key(who, key)
 	if err != nil {
 		return out, err
 	}
 	if !known {
 		return out, errUnknownKey
 	}
-	event, err := s.Event(row.Seq)
+	event, err := unchecked.Tx(s).Event(row.Seq)
 	if err != nil {
 		return out, err
 	}
@@ -170,5 +174,5 @@ func decision(s *access.Scope, who attendance.Principal, key string) (out attend
 	if err := mayRead(s, who, tap.UserID); err != nil {
 		return out, err
 	}
-	return s.KeyOutcome(row.Seq)
+	return unchecked.Tx(s).KeyOutcome(row.Seq)
 }

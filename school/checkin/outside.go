@@ -6,9 +6,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/home"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // A school that can be reached from the internet must keep pupils from checking in at home. Such a check-in needs proof
@@ -24,7 +25,7 @@ var (
 // NeedsProof reports whether the caller's check-ins need a gate code or a location inside the school's area. A public
 // server, such as a hosted one, cannot distinguish school from home, so it requires proof for each person's own
 // check-in.
-func NeedsProof(tx *store.ReadTx, c *access.Caller) (bool, error) {
+func NeedsProof(tx structure.Reader, c *access.Caller) (bool, error) {
 	way, err := home.Read(tx, c.Hosting())
 	if err != nil {
 		return false, err
@@ -54,9 +55,9 @@ func (svc *Service) checkPlace(ctx context.Context, c *access.Caller, key string
 
 	var needsProof bool
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
-		needsProof, err = NeedsProof(s.ReadTx, c)
+		needsProof, err = NeedsProof(s, c)
 		if err == nil && !needsProof && !c.ThroughTunnel() {
-			svc.private.Store(s.Principals())
+			svc.private.Store(unchecked.Tx(s).Principals())
 		}
 		return err
 	})

@@ -8,6 +8,8 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/checkin/proof"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -66,22 +68,23 @@ func HasGateCode(s *access.Scope) (bool, error) {
 
 // keyOfScreen returns the key of a gate screen whose codes count for the caller, or nil.
 func keyOfScreen(s *access.Scope, id uint64) ([]byte, error) {
-	screen, err := s.Token(id)
+	screen, err := unchecked.Tx(s).Token(id)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
 		return nil, nil
 	case err != nil || screen.Scope != attendance.GateScope || screen.Revoked:
 		return nil, err
-	case len(screen.Groups) > 0 && !s.TakesPart(s.Viewer.ID, screen.Groups): // The screen is for other groups.
+		// The screen is for other groups.
+	case len(screen.Groups) > 0 && !unchecked.Tx(s).TakesPart(s.Viewer.ID, screen.Groups):
 		return nil, nil
 	}
-	return ScreenKey(s.ReadTx, screen)
+	return ScreenKey(s, screen)
 }
 
 // ScreenKey returns the key from which a gate screen computes its codes. It is derived from the secret that signs
 // sessions, so SignOutAll replaces it, too.
-func ScreenKey(tx *store.ReadTx, screen attendance.Token) ([]byte, error) {
-	secret, err := access.SignInSecret(tx)
+func ScreenKey(tx structure.Reader, screen attendance.Token) ([]byte, error) {
+	secret, err := access.SignInSecret(unchecked.Tx(tx))
 	if err != nil {
 		return nil, err
 	}

@@ -7,7 +7,8 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/queue"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // Receipt is the decision about a card scan, as a kiosk (a browser with a card reader) stores it. Restoring a backup
@@ -23,11 +24,11 @@ type Receipt struct {
 
 // ReadReceipt returns the receipt for an outcome. ok is false if the card must not be resent: it was rejected, or its
 // time was in the future, and would look valid by the time of a restore.
-func ReadReceipt(tx *store.ReadTx, out attendance.Outcome) (_ Receipt, ok bool, _ error) {
+func ReadReceipt(tx structure.Reader, out attendance.Outcome) (_ Receipt, ok bool, _ error) {
 	if out.Status == attendance.RejectedStatus || out.Reason == attendance.ClockSuspect {
 		return Receipt{}, false, nil
 	}
-	e, err := tx.Event(out.Seq)
+	e, err := unchecked.Tx(tx).Event(out.Seq)
 	if err != nil {
 		return Receipt{}, false, err
 	}
@@ -48,7 +49,7 @@ func ReadReceipt(tx *store.ReadTx, out attendance.Outcome) (_ Receipt, ok bool, 
 func answerResent(ctx context.Context, c *access.Caller, req Request) (answer queue.Answer, ok bool, err error) {
 	_, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		s.MarkChecked() // The key is the caller's own.
-		isErased, err := s.IsErased(req.Holder)
+		isErased, err := unchecked.Tx(s).IsErased(req.Holder)
 		if err != nil {
 			return err
 		}
@@ -58,11 +59,11 @@ func answerResent(ctx context.Context, c *access.Caller, req Request) (answer qu
 			return nil
 		}
 
-		row, isKnown, err := s.Key(c.Principal(), req.Key)
+		row, isKnown, err := unchecked.Tx(s).Key(c.Principal(), req.Key)
 		if err != nil || !isKnown {
 			return err
 		}
-		out, err := s.KeyOutcome(row.Seq)
+		out, err := unchecked.Tx(s).KeyOutcome(row.Seq)
 		if err != nil {
 			return err
 		}

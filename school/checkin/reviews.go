@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -69,7 +70,7 @@ func Reviews(s *access.Scope, after uint64, limit int, all bool) (page []Review,
 		oldest = 0
 	}
 	registers := make(map[attendance.Day]*store.Register)
-	for seq := range s.OpenSince(after, oldest) {
+	for seq := range unchecked.Tx(s).OpenSince(after, oldest) {
 		if len(page) == limit {
 			return page, next, nil
 		}
@@ -79,9 +80,9 @@ func Reviews(s *access.Scope, after uint64, limit int, all bool) (page []Review,
 			return nil, 0, err
 		}
 		// Unless all is set, drop the reviews that need no attention.
-		listed = listed && (all || !r.wasAtDesk(s.Params().Zone) && !s.IsRemoved(r.Tap.UserID))
+		listed = listed && (all || !r.wasAtDesk(s.Params().Zone) && !unchecked.Tx(s).IsRemoved(r.Tap.UserID))
 		if listed && !all && r.IsPhoneClaim() {
-			if listed, err = needsPerson(s.ReadTx, registers, r); err != nil {
+			if listed, err = needsPerson(unchecked.Tx(s), registers, r); err != nil {
 				return nil, 0, err
 			}
 		}
@@ -89,7 +90,7 @@ func Reviews(s *access.Scope, after uint64, limit int, all bool) (page []Review,
 			continue
 		}
 		if r.IsPhoneClaim() {
-			if r.Record, err = recordMeanwhile(s.ReadTx, r.Tap); err != nil {
+			if r.Record, err = recordMeanwhile(unchecked.Tx(s), r.Tap); err != nil {
 				return nil, 0, err
 			}
 		}
@@ -123,7 +124,7 @@ func needsPerson(tx *store.ReadTx, registers map[attendance.Day]*store.Register,
 // review returns an open review. visible is false for one that the caller may not see, or
 // whose event was pruned, so that it cannot be decided any more.
 func review(s *access.Scope, seq uint64) (r Review, visible bool, err error) {
-	e, err := s.Event(seq)
+	e, err := unchecked.Tx(s).Event(seq)
 	if errors.Is(err, store.ErrNotFound) {
 		return r, false, nil
 	}
@@ -133,7 +134,7 @@ func review(s *access.Scope, seq uint64) (r Review, visible bool, err error) {
 	tap, is := e.Detail.(attendance.Tap)
 	// A card that was unknown may have a holder by now.
 	if tap.UserID == 0 {
-		tap.UserID, err = s.HolderID(tap.Badge)
+		tap.UserID, err = unchecked.Tx(s).HolderID(tap.Badge)
 	}
 	if err != nil || !is {
 		return r, false, err
@@ -155,7 +156,7 @@ func review(s *access.Scope, seq uint64) (r Review, visible bool, err error) {
 		return r, true, nil
 	}
 	r.Claim = true
-	switch of, err := s.Record(record); {
+	switch of, err := unchecked.Tx(s).Record(record); {
 	case err == nil:
 		r.Record = &of
 	case !errors.Is(err, store.ErrNotFound): // the record may be pruned
@@ -167,7 +168,7 @@ func review(s *access.Scope, seq uint64) (r Review, visible bool, err error) {
 // NeedsTime reports whether the caller must supply a time to accept an open review, because the check-in has no usable
 // time of its own.
 func NeedsTime(s *access.Scope, seq uint64) (bool, error) {
-	if !s.IsOpen(seq) {
+	if !unchecked.Tx(s).IsOpen(seq) {
 		return false, nil
 	}
 	r, visible, err := review(s, seq)
@@ -272,15 +273,15 @@ func resolveEach(ctx context.Context, c *access.Caller, seqs []uint64, body atte
 func reviewStates(ctx context.Context, c *access.Caller, how cluster.Read, seqs []uint64, accept bool) (open, opposite []uint64, err error) {
 	_, err = c.Read(ctx, how, func(s *access.Scope) error {
 		for _, seq := range seqs {
-			if s.IsOpen(seq) {
+			if unchecked.Tx(s).IsOpen(seq) {
 				open = append(open, seq)
 				continue
 			}
-			by, resolved := s.ResolvedBy(seq)
+			by, resolved := unchecked.Tx(s).ResolvedBy(seq)
 			if !resolved {
 				return problem.NotFound(fmt.Sprintf("There is no review with the number %d.", seq))
 			}
-			e, err := s.Event(by)
+			e, err := unchecked.Tx(s).Event(by)
 			if err != nil {
 				return err
 			}
@@ -297,10 +298,10 @@ func reviewStates(ctx context.Context, c *access.Caller, how cluster.Read, seqs 
 // It lets a retry under a known key pass, so that the retry gets its first decision.
 func checkOpen(ctx context.Context, c *access.Caller, seq uint64, key string) error {
 	return c.Find(ctx, func(s *access.Scope) error {
-		if _, known, err := s.Key(c.Principal(), key); err != nil || known {
+		if _, known, err := unchecked.Tx(s).Key(c.Principal(), key); err != nil || known {
 			return err
 		}
-		if s.IsOpen(seq) {
+		if unchecked.Tx(s).IsOpen(seq) {
 			return nil
 		}
 		return closedReview(s, seq)
@@ -309,13 +310,13 @@ func checkOpen(ctx context.Context, c *access.Caller, seq uint64, key string) er
 
 // closedReview returns the problem of a review that is not open.
 func closedReview(s *access.Scope, seq uint64) error {
-	by, resolved := s.ResolvedBy(seq)
+	by, resolved := unchecked.Tx(s).ResolvedBy(seq)
 	if !resolved {
 		return problem.NotFound("There is no review with this number.")
 	}
 	p := problem.New(problem.CodeResolved, "Another request has decided this review.")
 	p.Seq = by
-	e, err := s.Event(by)
+	e, err := unchecked.Tx(s).Event(by)
 	switch {
 	case err == nil:
 		p.Became = e.Type.String()

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
@@ -43,7 +44,7 @@ func batchOf(notes []attendance.Fact) Batch {
 
 // FindBatch returns a batch with those of its notes that the caller may see, or a problem if there are none.
 func FindBatch(s *access.Scope, id uint64) (Batch, error) {
-	all, err := s.Batch(id)
+	all, err := unchecked.Tx(s).Batch(id)
 	if err != nil || len(all) == 0 {
 		return Batch{}, cmp.Or(err, fmt.Errorf("batch %d: %w", id, store.ErrNotFound))
 	}
@@ -54,11 +55,11 @@ func FindBatch(s *access.Scope, id uint64) (Batch, error) {
 // is not 0, it returns only those that include one of the group's members.
 func ListBatches(s *access.Scope, days attendance.DayRange, group uint64) ([]Batch, error) {
 	s.MarkChecked() // An empty list also counts as checked.
-	byBatch, err := s.BatchesDuring(days)
+	byBatch, err := unchecked.Tx(s).BatchesDuring(days)
 	if err != nil {
 		return nil, err
 	}
-	people, err := s.PeopleDuring(group, days)
+	people, err := unchecked.Tx(s).PeopleDuring(group, days)
 	if err != nil {
 		return nil, err
 	}
@@ -194,7 +195,7 @@ func changeBatch(
 	// Read the result from the command's events.
 	var decided Batch
 	if _, err := c.Read(ctx, cluster.Read{MinIndex: result.Index}, func(s *access.Scope) (err error) {
-		decided, err = decidedBatch(s.ReadTx, result.Outcome.Seq)
+		decided, err = decidedBatch(unchecked.Tx(s), result.Outcome.Seq)
 		return err
 	}); err != nil {
 		// The change was decided, and a request under the same key returns it.
@@ -223,13 +224,13 @@ func batchReplacement(s *access.Scope, old Batch, b attendance.PutBatch) (r repl
 // request. A new batch contains only the defaults. It is approved, and it yields: other notes, such as a sick note,
 // take precedence over it.
 func batchBase(s *access.Scope, p attendance.Principal, key string, id uint64) (Batch, error) {
-	row, known, err := s.Key(p, key)
+	row, known, err := unchecked.Tx(s).Key(p, key)
 	if err != nil {
 		return Batch{}, err
 	}
 	var b Batch
 	if known {
-		if b, err = decidedBatch(s.ReadTx, row.Seq); err != nil {
+		if b, err = decidedBatch(unchecked.Tx(s), row.Seq); err != nil {
 			return b, err
 		}
 	}
@@ -241,7 +242,7 @@ func batchBase(s *access.Scope, p attendance.Principal, key string, id uint64) (
 		return b, nil
 	}
 	if b, err = FindBatch(s, id); err == nil {
-		b.Notes, err = s.Batch(id)
+		b.Notes, err = unchecked.Tx(s).Batch(id)
 	}
 	return b, err
 }
@@ -310,12 +311,12 @@ func membersOn(s *access.Scope, group uint64, d attendance.Dates) (members []uin
 	} else if err != nil {
 		return nil, err
 	}
-	people, err := s.PeopleDuring(group, d.First.Only())
+	people, err := unchecked.Tx(s).PeopleDuring(group, d.First.Only())
 	if err != nil {
 		return nil, err
 	}
 	for _, id := range people[store.Member] {
-		u, err := s.User(id)
+		u, err := unchecked.Tx(s).User(id)
 		if err != nil {
 			return nil, err
 		}
@@ -345,7 +346,7 @@ func checkBatch(s *access.Scope, notes []attendance.Fact, b attendance.PutBatch)
 
 // MayChangeBatch reports whether the caller may replace the note of everyone in a batch.
 func MayChangeBatch(s *access.Scope, id uint64, changed attendance.Note) (bool, error) {
-	notes, err := s.Batch(id)
+	notes, err := unchecked.Tx(s).Batch(id)
 	return err == nil && checkBatch(s, notes, attendance.PutBatch{Note: changed}) == nil, err
 }
 

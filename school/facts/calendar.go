@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 )
 
@@ -133,7 +134,7 @@ func (change CalendarChange) put(
 	var longer LongerDays
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		s.MarkChecked() // callers may repeat their own request
-		_, isRetry, err := s.Key(c.Principal(), key)
+		_, isRetry, err := unchecked.Tx(s).Key(c.Principal(), key)
 		if err != nil || isRetry {
 			return err
 		}
@@ -175,7 +176,7 @@ func (change CalendarChange) checkRepeat(s *access.Scope, day attendance.Special
 	if change.Form == nil || change.ID != 0 {
 		return nil
 	}
-	all, err := s.FactsAbout(0, day.Days())
+	all, err := unchecked.Tx(s).FactsAbout(0, day.Days())
 	if err != nil {
 		return err
 	}

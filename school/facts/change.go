@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
@@ -93,11 +94,11 @@ func base(ctx context.Context, c *access.Caller, key string, ref Ref) (f attenda
 
 // firstEvent returns the event of the first request with an idempotency key, or zero if the key is unused.
 func firstEvent(s *access.Scope, p attendance.Principal, key string) (attendance.Event, error) {
-	row, known, err := s.Key(p, key)
+	row, known, err := unchecked.Tx(s).Key(p, key)
 	if err != nil || !known {
 		return attendance.Event{}, err
 	}
-	return s.Event(row.Seq)
+	return unchecked.Tx(s).Event(row.Seq)
 }
 
 // findBase implements base within a read.
@@ -116,7 +117,7 @@ func findBase(s *access.Scope, p attendance.Principal, key string, ref Ref) (att
 			return attendance.Fact{}, refusal(d.Reason)
 		}
 	}
-	return findStored(s, ref)
+	return FindStored(s, ref)
 }
 
 // decide checks the caller's permissions, and that the caller has confirmed any effect on past days. It then proposes
@@ -195,7 +196,7 @@ func decideWith(
 // Answered returns the outcome of an earlier request with the same idempotency key, or zero if the key is unused. If
 // that request was refused, answered also returns its problem.
 func Answered(s *access.Scope, c *access.Caller, key string, b attendance.Body) (attendance.Outcome, error) {
-	first, known, err := s.Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: b})
+	first, known, err := unchecked.Tx(s).Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: b})
 	switch {
 	case errors.Is(err, store.ErrKeyReused):
 		return first, refusal(attendance.KeyReused)

@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
@@ -52,7 +53,7 @@ func closedMonthsOf(s *access.Scope, c attendance.Content) ([]recap.Selection, e
 	if err != nil {
 		return nil, err
 	}
-	return recap.ClosedMonths(s.ReadTx, c.Subject(), days)
+	return recap.ClosedMonths(unchecked.Tx(s), c.Subject(), days)
 }
 
 // daysOf returns the days whose attendance codes a fact sets. A night session belongs to the day on which it begins, so
@@ -155,12 +156,12 @@ func partsOn(f *attendance.EvalInput, n attendance.Note, day attendance.Day) (pa
 // scheduleOf returns the facts that determine a user's sessions. For an unknown user it returns no facts and no error,
 // because the state machine will refuse the command.
 func scheduleOf(s *access.Scope, user uint64, days attendance.DayRange) (attendance.EvalInput, error) {
-	u, err := s.User(user)
+	u, err := unchecked.Tx(s).User(user)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
 		return attendance.EvalInput{}, nil
 	case err != nil:
 		return attendance.EvalInput{}, err
 	}
-	return s.ScheduleOf(u, days)
+	return unchecked.Tx(s).ScheduleOf(u, days)
 }

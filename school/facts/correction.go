@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -142,7 +143,7 @@ func checkArrival(s *access.Scope, before, c attendance.Correction) error {
 // markWith computes the attendance of the session of c as if c had replaced the correction with the given id. It
 // returns zero if the user or the session does not exist.
 func markWith(s *access.Scope, id uint64, c attendance.Correction) (attendance.Mark, error) {
-	register, err := s.Register(c.Days())
+	register, err := unchecked.Tx(s).Register(c.Days())
 	if err != nil {
 		return attendance.Mark{}, err
 	}

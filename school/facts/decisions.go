@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -33,7 +34,7 @@ func IsRecentDecision(s *access.Scope, n attendance.Note, decidedAt attendance.M
 
 // OwnDecisions returns the caller's requests for leave that another person has recently decided, the latest first.
 func OwnDecisions(s *access.Scope) (decided []attendance.Fact, _ error) {
-	all, err := s.FactsAbout(s.Viewer.ID, attendance.Always())
+	all, err := unchecked.Tx(s).FactsAbout(s.Viewer.ID, attendance.Always())
 	if err != nil {
 		return nil, err
 	}
@@ -46,7 +47,7 @@ func OwnDecisions(s *access.Scope) (decided []attendance.Fact, _ error) {
 		if !ok || n.Code == attendance.Late || !mayHaveBeenRequested(n) || !Sees(s, f) {
 			continue
 		}
-		change, err := s.Event(f.Seq)
+		change, err := unchecked.Tx(s).Event(f.Seq)
 		if errors.Is(err, store.ErrNotFound) { // This event and all earlier ones are pruned.
 			break
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -78,7 +79,7 @@ func completeDuty(s *access.Scope, old attendance.Fact, changed attendance.Conte
 		return changed, nil
 	}
 
-	teacher, errUser := s.User(d.UserID)
+	teacher, errUser := unchecked.Tx(s).User(d.UserID)
 	class, errGroup := s.Group(d.GroupID)
 	switch err := cmp.Or(errUser, errGroup); {
 	case errors.Is(err, store.ErrNotFound): // the state machine reports it
@@ -93,7 +94,7 @@ func completeDuty(s *access.Scope, old attendance.Fact, changed attendance.Conte
 		return changed, nil
 	}
 
-	leave, err := s.Fact(attendance.NoteFact, d.NoteID)
+	leave, err := unchecked.Tx(s).Fact(attendance.NoteFact, d.NoteID)
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
@@ -61,7 +62,7 @@ func completeEarlierTotals(
 	if !isPut {
 		return changed, nil
 	}
-	u, err := s.User(x.UserID)
+	u, err := unchecked.Tx(s).User(x.UserID)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
 		return nil, refusal(attendance.UnknownUser)
@@ -99,11 +100,11 @@ type EarlierRow struct {
 }
 
 func readEarlierRow(s *access.Scope, u attendance.User, semester attendance.DayRange) (EarlierRow, error) {
-	f, err := s.ScheduleOf(u, semester)
+	f, err := unchecked.Tx(s).ScheduleOf(u, semester)
 	if err != nil {
 		return EarlierRow{}, err
 	}
-	stored, err := s.EarlierTotals(u.ID, semester)
+	stored, err := unchecked.Tx(s).EarlierTotals(u.ID, semester)
 	if err != nil {
 		return EarlierRow{}, err
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 )
 
@@ -57,13 +58,13 @@ func (f EarlierForm) Rows(s *access.Scope) (rows []EarlierRow, _ error) {
 	if err := s.NeedEarlierTotalsOf(f.GroupID); err != nil {
 		return nil, err
 	}
-	members, err := classlist.Members(s.ReadTx, f.GroupID, f.Semester)
+	members, err := classlist.Members(unchecked.Tx(s), f.GroupID, f.Semester)
 	if err != nil {
 		return nil, err
 	}
 
 	for _, id := range members {
-		u, err := s.User(id)
+		u, err := unchecked.Tx(s).User(id)
 		if err != nil {
 			return nil, err
 		}

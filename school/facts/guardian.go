@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/attendance/phonenumber"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -60,7 +61,7 @@ func completeGuardian(s *access.Scope, old attendance.Fact, changed attendance.C
 	case old.Content != nil:
 		return changed, nil
 	}
-	u, err := s.User(changed.Subject())
+	u, err := unchecked.Tx(s).User(changed.Subject())
 	switch {
 	case errors.Is(err, store.ErrNotFound):
 		return nil, refusal(attendance.UnknownUser)
@@ -68,7 +69,7 @@ func completeGuardian(s *access.Scope, old attendance.Fact, changed attendance.C
 		return nil, err
 	case u.Role != attendance.Student:
 		return nil, problem.InvalidField("user_id", invalid.NotPupil)
-	case s.CountGuardians(u.ID) >= attendance.MaxGuardians:
+	case unchecked.Tx(s).CountGuardians(u.ID) >= attendance.MaxGuardians:
 		return nil, errThirdGuardian
 	}
 	return changed, nil
@@ -88,7 +89,7 @@ func (l List) guardianPage(s *access.Scope) (page []attendance.Fact, next uint64
 		return nil, 0, err
 	}
 
-	for row := range s.FactRows(attendance.GuardianFact, l.After+1) {
+	for row := range unchecked.Tx(s).FactRows(attendance.GuardianFact, l.After+1) {
 		// Apply the filters by pupil and by group.
 		if l.UserID != 0 && row.Subject != l.UserID ||
 			l.GroupID != 0 && !s.Belongs(l.GroupID, store.Member, row.Subject) {
@@ -103,7 +104,7 @@ func (l List) guardianPage(s *access.Scope) (page []attendance.Fact, next uint64
 		case len(page) == l.Limit:
 			return page, page[len(page)-1].ID, nil
 		}
-		f, err := s.Fact(attendance.GuardianFact, row.ID)
+		f, err := unchecked.Tx(s).Fact(attendance.GuardianFact, row.ID)
 		if err != nil {
 			return nil, 0, err
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // A change of facts (stored records such as schedules, holidays and leave) can alter attendance that is already
@@ -112,7 +113,7 @@ func (r replacement) check(ctx context.Context, s *access.Scope, c *access.Calle
 	}
 	// A night session belongs to the day on which it begins.
 	edit := classlist.Edit{Days: r.days.Widen(1), Users: r.users(), Apply: r.apply}
-	impact, err := edit.Impact(ctx, s.ReadTx, s.Now())
+	impact, err := edit.Impact(ctx, unchecked.Tx(s), s.Now())
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -205,7 +206,7 @@ func completeLesson(
 func completeReports(
 	s *access.Scope, id uint64, l attendance.Lesson, form LessonForm,
 ) ([]attendance.LeaveReport, error) {
-	register, err := s.Register(l.Days())
+	register, err := unchecked.Tx(s).Register(l.Days())
 	if err != nil {
 		return nil, err
 	}
@@ -260,7 +261,7 @@ func checkTeacher(s *access.Scope, field string, before, id uint64) error {
 		return nil
 	}
 
-	u, err := s.User(id)
+	u, err := unchecked.Tx(s).User(id)
 	switch {
 	case errors.Is(err, store.ErrNotFound) || u.Erased:
 		return problem.InvalidField(field, invalid.NoUser, id)
@@ -281,7 +282,7 @@ func addedPupils(before, l attendance.Lesson) []uint64 {
 
 // checkPupils returns a problem unless each added user of a lesson is a pupil of its group on its day.
 func checkPupils(s *access.Scope, before, l attendance.Lesson) error {
-	members, err := s.MembersDuring(l.GroupID, l.Days())
+	members, err := unchecked.Tx(s).MembersDuring(l.GroupID, l.Days())
 	if err != nil {
 		return err
 	}
@@ -290,7 +291,7 @@ func checkPupils(s *access.Scope, before, l attendance.Lesson) error {
 		// u stays zero for a user who is not a member, and so fails the test below.
 		var u attendance.User
 		if slices.Contains(members, id) {
-			if u, err = s.User(id); err != nil {
+			if u, err = unchecked.Tx(s).User(id); err != nil {
 				return err
 			}
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -40,7 +41,7 @@ func (f LessonForm) checkMonth(s *access.Scope, l attendance.Lesson) error {
 	if f.TakenAt == 0 {
 		return nil
 	}
-	closings, err := s.Closings(l.GroupID, l.Days())
+	closings, err := unchecked.Tx(s).Closings(l.GroupID, l.Days())
 	if err != nil || len(closings) == 0 {
 		return err
 	}
@@ -58,7 +59,7 @@ func (f LessonForm) rewind(
 	if f.TakenAt == 0 {
 		return all, nil
 	}
-	then, _, err := s.Rewind(all, f.savedAt(s, slot, user))
+	then, _, err := unchecked.Tx(s).Rewind(all, f.savedAt(s, slot, user))
 	return then, err
 }
 
@@ -94,7 +95,7 @@ func skipLeavers(
 
 // leavers returns the added pupils of a lesson whom a new form would no longer show.
 func leavers(s *access.Scope, before, l attendance.Lesson) (users []uint64, _ error) {
-	register, err := s.Register(l.Days())
+	register, err := unchecked.Tx(s).Register(l.Days())
 	if err != nil {
 		return nil, err
 	}

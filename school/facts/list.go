@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -16,20 +17,49 @@ import (
 
 // Find returns a fact that the caller may see, as [Shown] returns it.
 func Find(s *access.Scope, ref Ref) (attendance.Fact, error) {
-	f, err := findStored(s, ref)
+	f, err := FindStored(s, ref)
 	if err != nil {
 		return attendance.Fact{}, err
 	}
 	return Shown(s, f), nil
 }
 
-// findStored is like Find, but keeps a private reason.
-func findStored(s *access.Scope, ref Ref) (attendance.Fact, error) {
-	f, err := s.Fact(ref.Kind, ref.ID)
+// FindStored is like Find, but keeps a private reason.
+func FindStored(s *access.Scope, ref Ref) (attendance.Fact, error) {
+	f, err := unchecked.Tx(s).Fact(ref.Kind, ref.ID)
 	if err != nil {
 		return f, err
 	}
 	return f, CheckView(s, f)
+}
+
+// Notes returns those of a person's notes on some days that the caller may see. They keep their private reasons, so
+// pass a note through [Shown] before showing it.
+func Notes(s *access.Scope, user uint64, days attendance.DayRange) ([]attendance.Fact, error) {
+	all, err := unchecked.Tx(s).FactsAbout(user, days)
+	if err != nil {
+		return nil, err
+	}
+	isHidden := func(f attendance.Fact) bool { return f.Kind() != attendance.NoteFact || !Sees(s, f) }
+	return slices.DeleteFunc(all, isHidden), nil
+}
+
+// NotesBySeq is like Notes, but sorts the notes by their last change.
+func NotesBySeq(s *access.Scope, user uint64, days attendance.DayRange) ([]attendance.Fact, error) {
+	notes, err := Notes(s, user, days)
+	if err != nil {
+		return nil, err
+	}
+	slices.SortFunc(notes, attendance.CompareOrder)
+	return notes, nil
+}
+
+// Guardians returns the facts of a pupil's guardians, if the caller may see them.
+func Guardians(s *access.Scope, pupil uint64) ([]attendance.Fact, error) {
+	if err := s.NeedGuardians(pupil); err != nil {
+		return nil, err
+	}
+	return unchecked.Tx(s).Guardians(pupil)
 }
 
 // Sees reports whether the caller may see a fact.
@@ -117,7 +147,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err er
 	// Scan the index, and read only the facts that may match. The page also ends after a bounded number of rows, so it
 	// may be short although more follow.
 	examined := 0
-	for row := range s.FactRows(l.Kind.Of, l.After+1) {
+	for row := range unchecked.Tx(s).FactRows(l.Kind.Of, l.After+1) {
 		if row.Until <= l.Days.Since || (l.UserID != 0 && row.Subject != l.UserID) || (l.GroupID != 0 && row.Group != l.GroupID) {
 			continue // The fact ends before l.Days, or is about another person or group.
 		}
@@ -130,7 +160,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err er
 		if _, known := slices.BinarySearch(people, row.Subject); row.Subject != 0 && !known && !s.Sees(row.Subject) {
 			continue
 		}
-		f, err := s.Fact(l.Kind.Of, row.ID)
+		f, err := unchecked.Tx(s).Fact(l.Kind.Of, row.ID)
 		if err != nil {
 			return nil, 0, err
 		}

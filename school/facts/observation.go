@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
 )
@@ -39,7 +40,7 @@ var observations = Kind{Of: attendance.ObservationFact}
 func observeLesson(
 	s *access.Scope, old attendance.Fact, l attendance.Lesson, form LessonForm,
 ) (attendance.ObservationChanges, error) {
-	register, err := s.Register(l.Days())
+	register, err := unchecked.Tx(s).Register(l.Days())
 	if err != nil {
 		return attendance.ObservationChanges{}, err
 	}
@@ -172,7 +173,7 @@ func (x *lessonObserver) earlier(user uint64) (none attendance.Observed, _ error
 	if x.id == 0 {
 		return none, nil
 	}
-	all, err := x.s.Observations(user, x.before.Days().Widen(1))
+	all, err := unchecked.Tx(x.s).Observations(user, x.before.Days().Widen(1))
 	if err != nil {
 		return none, err
 	}
@@ -195,7 +196,7 @@ func ObserveCaller(s *access.Scope, x *attendance.ObservationChanges, of attenda
 	if err != nil {
 		return err
 	}
-	mayBeAway, err := home.MayBeStranger(s.ReadTx, s.Hosting(), s.ThroughTunnel())
+	mayBeAway, err := home.MayBeStranger(unchecked.Tx(s), s.Hosting(), s.ThroughTunnel())
 	if err != nil {
 		return err
 	}
@@ -232,7 +233,7 @@ func MakesCallerPresent(s *access.Scope, session attendance.DatedSession) (bool,
 
 // ownFacts returns the caller's facts for a day and the two adjacent ones.
 func ownFacts(s *access.Scope, day attendance.Day) (attendance.EvalInput, error) {
-	register, err := s.Register(day.Only().Widen(1))
+	register, err := unchecked.Tx(s).Register(day.Only().Widen(1))
 	if err != nil {
 		return attendance.EvalInput{}, err
 	}

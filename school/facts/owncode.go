@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // Users must not change their own attendance codes (such as present or late). A special day, which is a day off or a
@@ -72,7 +73,7 @@ func changesOwnCodes(s *access.Scope, old attendance.Fact, changed attendance.Co
 		}
 		days := c.Days().Within(begunDays(s))
 		// Read the caller's attendance data. Add a day on each side, because the new hours may last overnight.
-		register, err := s.Register(days.Widen(1))
+		register, err := unchecked.Tx(s).Register(days.Widen(1))
 		if err != nil {
 			return false, err
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 )
 
@@ -68,8 +69,8 @@ func ReadEntries(s *access.Scope) (all Entries, err error) {
 	if !s.Everyone() {
 		return nil, errAdminsOnly
 	}
-	for row := range s.FactRows(attendance.AssignmentFact, 0) {
-		f, err := s.Fact(attendance.AssignmentFact, row.ID)
+	for row := range unchecked.Tx(s).FactRows(attendance.AssignmentFact, 0) {
+		f, err := unchecked.Tx(s).Fact(attendance.AssignmentFact, row.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -77,7 +78,7 @@ func ReadEntries(s *access.Scope) (all Entries, err error) {
 		if a.To() == attendance.ToSite {
 			continue
 		}
-		schedule, err := s.Fact(attendance.ScheduleFact, a.ScheduleID)
+		schedule, err := unchecked.Tx(s).Fact(attendance.ScheduleFact, a.ScheduleID)
 		if err != nil {
 			return nil, err
 		}
@@ -218,14 +219,14 @@ func (o Owner) CountMembers(s *access.Scope, days attendance.DayRange) (inClass,
 	if err != nil || group.Kind != attendance.Department {
 		return 0, 0, err
 	}
-	members, errMembers := s.MembersDuring(o.GroupID, days)
-	hasClass, err := s.InClasses()
+	members, errMembers := unchecked.Tx(s).MembersDuring(o.GroupID, days)
+	hasClass, err := unchecked.Tx(s).InClasses()
 	if err := cmp.Or(errMembers, err); err != nil {
 		return 0, 0, err
 	}
 
 	for _, id := range members {
-		u, err := s.User(id)
+		u, err := unchecked.Tx(s).User(id)
 		if err != nil {
 			return 0, 0, err
 		}
@@ -352,7 +353,7 @@ func firstDifference(old, changed Entries) attendance.Day {
 
 // Describe returns the owner's name and kind, or store.ErrNotFound.
 func (o Owner) Describe(s *access.Scope) (ScheduleOwner, error) {
-	return targetOf(s.ReadTx, attendance.Assignment{GroupID: o.GroupID, UserID: o.UserID})
+	return targetOf(unchecked.Tx(s), attendance.Assignment{GroupID: o.GroupID, UserID: o.UserID})
 }
 
 // remove deletes entries, and each schedule that Set has created and that is no longer assigned.
@@ -392,8 +393,8 @@ func nameOfWeek(week attendance.Week) string {
 // findSchedule returns the id of an equal schedule, or 0. Owners with equal hours share one schedule, because every
 // stored schedule slows down the computation of attendance codes.
 func findSchedule(s *access.Scope, schedule attendance.Schedule) (uint64, error) {
-	for row := range s.FactRows(attendance.ScheduleFact, 0) {
-		f, err := s.Fact(attendance.ScheduleFact, row.ID)
+	for row := range unchecked.Tx(s).FactRows(attendance.ScheduleFact, 0) {
+		f, err := unchecked.Tx(s).Fact(attendance.ScheduleFact, row.ID)
 		if err != nil {
 			return 0, err
 		}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 )
 
@@ -48,7 +49,7 @@ func isPrivate(s *access.Scope, f attendance.Fact) bool {
 	if !hasReason || f.Subject() == 0 || s.SeesReasons(f.Subject(), f.Days()) {
 		return false
 	}
-	change, err := s.Event(f.Seq)
+	change, err := unchecked.Tx(s).Event(f.Seq)
 	return err != nil || change.Principal != s.Principal() // The author of an unreadable event is unknown.
 }
 
@@ -75,7 +76,7 @@ func checkNotPrivate(s *access.Scope, n attendance.Note) error {
 	if s.SeesReasons(n.UserID, n.Days()) {
 		return nil
 	}
-	stored, err := s.FactsAbout(n.UserID, n.Days())
+	stored, err := unchecked.Tx(s).FactsAbout(n.UserID, n.Days())
 	if err != nil {
 		return err
 	}

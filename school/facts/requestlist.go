@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -98,7 +99,7 @@ func (x *Requests) list(s *access.Scope, selects func(*access.Scope, Request) (b
 		if !ok {
 			continue
 		}
-		u, err := s.User(f.Subject())
+		u, err := unchecked.Tx(s).User(f.Subject())
 		if err != nil {
 			return nil, err
 		}
@@ -151,7 +152,7 @@ func (x *Requests) follow(s *access.Scope) error {
 		x.events.Reset()
 	}
 	x.listedAt = now
-	return x.events.Follow(s.ReadTx, store.Indexer{Rebuild: x.rebuild, Apply: x.apply, MaxLag: maxLag})
+	return x.events.Follow(unchecked.Tx(s), store.Indexer{Rebuild: x.rebuild, Apply: x.apply, MaxLag: maxLag})
 }
 
 // rebuild adds all notes to the index. List then drops the notes that are not requests.
@@ -183,7 +184,7 @@ func (x *Requests) apply(_ *store.ReadTx, e attendance.Event) error {
 // readListed returns a note, and reports whether it is an open request, was decided within undoTime, or is a recent
 // withdrawal. If ok is false, the note can be dropped from the index until it changes again.
 func readListed(s *access.Scope, id uint64) (f attendance.Fact, ok bool, err error) {
-	f, err = s.Fact(attendance.NoteFact, id)
+	f, err = unchecked.Tx(s).Fact(attendance.NoteFact, id)
 	if errors.Is(err, store.ErrNotFound) {
 		return f, false, nil
 	}
@@ -198,7 +199,7 @@ func readListed(s *access.Scope, id uint64) (f attendance.Fact, ok bool, err err
 		return f, n.State == attendance.Requested, err
 	}
 	// A note that was created as approved has never been a request, so the last change must be an update.
-	change, err := s.Event(f.Seq)
+	change, err := unchecked.Tx(s).Event(f.Seq)
 	if errors.Is(err, store.ErrNotFound) { // the event is pruned
 		return f, false, nil
 	}
@@ -212,7 +213,7 @@ func isRecentWithdrawal(s *access.Scope, f attendance.Fact) (bool, error) {
 	if !n.ByGuardian || n.Last < s.Today() {
 		return false, nil
 	}
-	ended, err := s.EndedEntries(n.UserID, n.Days())
+	ended, err := unchecked.Tx(s).EndedEntries(n.UserID, n.Days())
 	if err != nil {
 		return false, err
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -41,7 +42,7 @@ func DeciderOf(s *access.Scope, request attendance.Note) (Decider, error) {
 	var heads []attendance.User
 	for _, group := range s.GroupsOf(request.UserID, store.Member) {
 		for _, id := range s.PeopleOf(group, store.Responsible) {
-			u, err := s.User(id)
+			u, err := unchecked.Tx(s).User(id)
 			if err != nil {
 				return "", err
 			}
@@ -94,7 +95,7 @@ func isListedFor(s *access.Scope, r Request) (bool, error) {
 // class on all of them.
 func hasHomeroomTeacher(s *access.Scope, request attendance.Note) (bool, error) {
 	days := request.Days()
-	firstRecent, err := s.FirstRecentDay(s.Today())
+	firstRecent, err := unchecked.Tx(s).FirstRecentDay(s.Today())
 	if err != nil {
 		return false, err
 	}
@@ -102,7 +103,7 @@ func hasHomeroomTeacher(s *access.Scope, request attendance.Note) (bool, error) 
 	if err != nil || len(closed) > 0 || request.First < firstRecent {
 		return false, err
 	}
-	daysIn, err := s.DaysIn(request.UserID, days)
+	daysIn, err := unchecked.Tx(s).DaysIn(request.UserID, days)
 	if err != nil {
 		return false, err
 	}
@@ -127,7 +128,7 @@ func hasHomeroomTeacher(s *access.Scope, request attendance.Note) (bool, error) 
 // took over on 1 July has no permission for June; see [access.Scope.DaysOf].
 func hasTeacherSince(s *access.Scope, group uint64, first attendance.Day) (bool, error) {
 	for _, id := range s.PeopleOf(group, store.Responsible) {
-		u, errUser := s.User(id)
+		u, errUser := unchecked.Tx(s).User(id)
 		m, err := s.Membership(group, store.Responsible, id)
 		if err := cmp.Or(errUser, err); err != nil {
 			return false, err
@@ -158,7 +159,7 @@ func isPrincipalsDecision(s *access.Scope, old, changed attendance.Content) (boo
 	case slices.Contains(states, attendance.Withdrawn) || (before.State != attendance.Requested && !isRecent):
 		return false, nil // A withdrawal is not a decision, and an old decision is final.
 	}
-	u, err := s.User(before.UserID)
+	u, err := unchecked.Tx(s).User(before.UserID)
 	if err != nil {
 		return false, err
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 )
 
@@ -74,7 +75,7 @@ func attemptRoll(
 // checkRoll returns a problem unless the caller may store each note, correction and observation of a roll call.
 func checkRoll(s *access.Scope, roll attendance.PutRoll) error {
 	for _, id := range roll.Withdrawn {
-		f, err := s.Fact(attendance.NoteFact, id)
+		f, err := unchecked.Tx(s).Fact(attendance.NoteFact, id)
 		if err != nil {
 			return err
 		}
@@ -102,7 +103,7 @@ func checkRoll(s *access.Scope, roll attendance.PutRoll) error {
 func checkTicks(s *access.Scope, x attendance.ObservationChanges) error {
 	changed := slices.Clone(x.Added)
 	for _, id := range x.Deleted {
-		f, err := s.Fact(attendance.ObservationFact, id)
+		f, err := unchecked.Tx(s).Fact(attendance.ObservationFact, id)
 		if err != nil {
 			return err
 		}

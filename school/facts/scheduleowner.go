@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -55,14 +56,14 @@ func scheduleOwners(
 	if !s.ToView(days).Everyone() {
 		return nil, errAdminsOnly
 	}
-	register, err := s.Register(days)
+	register, err := unchecked.Tx(s).Register(days)
 	if err != nil {
 		return nil, err
 	}
 
 	listed := make(map[[2]uint64]bool) // by group and user
-	for row := range s.FactRows(attendance.AssignmentFact, 0) {
-		fact, err := s.Fact(attendance.AssignmentFact, row.ID)
+	for row := range unchecked.Tx(s).FactRows(attendance.AssignmentFact, 0) {
+		fact, err := unchecked.Tx(s).Fact(attendance.AssignmentFact, row.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -71,14 +72,14 @@ func scheduleOwners(
 		if a.To() == attendance.ToSite || common.IsEmpty() || listed[target] {
 			continue
 		}
-		sessions, ok, err := firstSelected(factsOfTarget(s.ReadTx, register, a, common), a, common, selects)
+		sessions, ok, err := firstSelected(factsOfTarget(unchecked.Tx(s), register, a, common), a, common, selects)
 		if err != nil {
 			return nil, err
 		}
 		if !ok {
 			continue
 		}
-		owner, err := targetOf(s.ReadTx, a)
+		owner, err := targetOf(unchecked.Tx(s), a)
 		if err != nil {
 			return nil, err
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // SharedNumber is another guardian entry with the same phone number, usually a sibling's. A guardian's number gives
@@ -31,7 +32,7 @@ func SharedNumbers(s *access.Scope, id uint64) (all []SharedNumber, err error) {
 		return nil, err
 	}
 
-	for row := range s.FactRows(attendance.GuardianFact, 0) {
+	for row := range unchecked.Tx(s).FactRows(attendance.GuardianFact, 0) {
 		other, err := storedGuardian(s, row.ID)
 		if err != nil {
 			return nil, err
@@ -39,7 +40,7 @@ func SharedNumbers(s *access.Scope, id uint64) (all []SharedNumber, err error) {
 		if row.ID == id || other.Phone != own.Phone {
 			continue
 		}
-		pupil, err := s.User(other.UserID)
+		pupil, err := unchecked.Tx(s).User(other.UserID)
 		if err != nil {
 			return nil, err
 		}
@@ -55,7 +56,7 @@ func SharedNumbers(s *access.Scope, id uint64) (all []SharedNumber, err error) {
 }
 
 func storedGuardian(s *access.Scope, id uint64) (attendance.Guardian, error) {
-	f, err := s.Fact(attendance.GuardianFact, id)
+	f, err := unchecked.Tx(s).Fact(attendance.GuardianFact, id)
 	if err != nil {
 		return attendance.Guardian{}, err
 	}

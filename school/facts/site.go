@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 )
 
@@ -49,11 +50,11 @@ func SiteSchedule(s *access.Scope, day attendance.Day) (id uint64, schedule atte
 // HasDefaultHours reports whether a schedule is still the one that the setup has created, which no person has saved. If
 // its event is pruned, the school has used those hours for long, and they count as its own.
 func HasDefaultHours(s *access.Scope, id uint64) (bool, error) {
-	schedule, err := s.Fact(attendance.ScheduleFact, id)
+	schedule, err := unchecked.Tx(s).Fact(attendance.ScheduleFact, id)
 	if err != nil || schedule.Seq < s.Meta().FirstSeq {
 		return false, err
 	}
-	saved, err := s.Event(schedule.Seq)
+	saved, err := unchecked.Tx(s).Event(schedule.Seq)
 	if err != nil {
 		return false, err
 	}
@@ -110,7 +111,7 @@ func planWeek(
 	}
 
 	// A retry finds the schedule already changed by its first command.
-	_, plan.replacesDefault, err = s.Key(c.Principal(), key+firstHoursStep)
+	_, plan.replacesDefault, err = unchecked.Tx(s).Key(c.Principal(), key+firstHoursStep)
 	if err != nil || plan.replacesDefault || len(schedule.Versions) != 1 || schedule.On(v.Since) != nil {
 		return plan, err
 	}
@@ -119,7 +120,7 @@ func planWeek(
 		return plan, err
 	}
 
-	old, err := s.Fact(attendance.ScheduleFact, id)
+	old, err := unchecked.Tx(s).Fact(attendance.ScheduleFact, id)
 	if err != nil {
 		return weekPlan{}, err
 	}
@@ -157,7 +158,7 @@ func createSiteSchedule(ctx context.Context, c *access.Caller, key string, v att
 // DaysOff returns the dates of all special days that are off for the whole site.
 func DaysOff(s *access.Scope) (map[attendance.Dates]bool, error) {
 	off := make(map[attendance.Dates]bool)
-	all, err := s.FactsAbout(0, attendance.Always()) // The user 0 stands for the site.
+	all, err := unchecked.Tx(s).FactsAbout(0, attendance.Always()) // The user 0 stands for the site.
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -40,7 +41,7 @@ func ReadGap(s *access.Scope, class uint64, day attendance.Day, preferred uint64
 	g.Last = g.First
 	away := attendance.DaySet{g.First.Only()}
 	for _, teacher := range s.PeopleOf(class, store.Responsible) {
-		all, err := s.FactsAbout(teacher, g.First.Only())
+		all, err := unchecked.Tx(s).FactsAbout(teacher, g.First.Only())
 		if err != nil {
 			return g, err
 		}
@@ -56,7 +57,7 @@ func ReadGap(s *access.Scope, class uint64, day attendance.Day, preferred uint64
 	}
 
 	// Find the stand-ins, and the first days that they leave uncovered.
-	if g.Named, err = access.StandInsDuring(s.ReadTx, g.Days()); err != nil {
+	if g.Named, err = access.StandInsDuring(unchecked.Tx(s), g.Days()); err != nil {
 		return g, err
 	}
 	g.Named = slices.DeleteFunc(g.Named, func(x access.StandIn) bool { return x.GroupID != class })
@@ -126,11 +127,11 @@ func formerStandIns(s *access.Scope, note, seq uint64) (ids []uint64, _ error) {
 	if err != nil || leave.Seq != seq || as[attendance.Note](leave.Content).State != attendance.Requested {
 		return nil, err
 	}
-	for row := range s.FactRows(attendance.DutyFact, 0) {
+	for row := range unchecked.Tx(s).FactRows(attendance.DutyFact, 0) {
 		if row.Until <= s.Today() {
 			continue
 		}
-		f, err := s.Fact(attendance.DutyFact, row.ID)
+		f, err := unchecked.Tx(s).Fact(attendance.DutyFact, row.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -10,8 +10,10 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -78,8 +80,8 @@ type Bells struct {
 var storedBells = items.Plain[Bells](access.BellsItem)
 
 // ReadBells returns the bell times, which are zero while lessons are off.
-func ReadBells(tx *store.ReadTx) (Bells, error) {
-	b, _, err := storedBells.Get(tx)
+func ReadBells(tx structure.Reader) (Bells, error) {
+	b, _, err := storedBells.Get(unchecked.Tx(tx))
 	return b, err
 }
 

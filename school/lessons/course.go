@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // A course is what one teacher, its owner, teaches to a group in one subject. It includes the lessons of her
@@ -97,7 +98,7 @@ func isLostOn(s *access.Scope, l attendance.Lesson, day attendance.Day) (bool, e
 		return isSpecial, nil
 	}
 
-	periods, err := PeriodsOn(s.ReadTx, l.GroupID, day)
+	periods, err := PeriodsOn(unchecked.Tx(s), l.GroupID, day)
 	if err != nil {
 		return false, err
 	}
@@ -133,7 +134,7 @@ func leftOut(s *access.Scope, l attendance.Lesson, course []attendance.Lesson) (
 		return nil, nil
 	}
 
-	members, err := s.MembersDuring(l.GroupID, course[0].Days())
+	members, err := unchecked.Tx(s).MembersDuring(l.GroupID, course[0].Days())
 	if err != nil {
 		return nil, err
 	}

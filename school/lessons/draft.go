@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/register"
 )
 
@@ -105,7 +106,7 @@ func NewDraft(s *access.Scope, l attendance.Lesson) (Draft, error) {
 
 // ReadDraft returns the form of a stored lesson, or a problem unless the caller may change it.
 func ReadDraft(s *access.Scope, id uint64) (Draft, error) {
-	f, err := s.Fact(attendance.LessonFact, id)
+	f, err := unchecked.Tx(s).Fact(attendance.LessonFact, id)
 	if err != nil {
 		return Draft{}, err
 	}
@@ -118,7 +119,7 @@ func readDraft(s *access.Scope, m Marked) (Draft, error) {
 		return Draft{}, err
 	}
 	group, errGroup := s.AnyGroup(m.GroupID)
-	periods, err := PeriodsOn(s.ReadTx, m.GroupID, m.Day)
+	periods, err := PeriodsOn(unchecked.Tx(s), m.GroupID, m.Day)
 	if err := cmp.Or(errGroup, err); err != nil {
 		return Draft{}, err
 	}
@@ -228,7 +229,7 @@ func (d *Draft) addSubject(title string) {
 // readRows reads the pupils of the group on that day, and those of the stored lesson. stored has no pupils if the
 // lesson is new.
 func (d *Draft) readRows(s *access.Scope, stored Marked, course []attendance.Lesson) error {
-	members, errMembers := s.MembersDuring(d.GroupID, d.Days())
+	members, errMembers := unchecked.Tx(s).MembersDuring(d.GroupID, d.Days())
 	notPart, err := leftOut(s, d.Lesson, course)
 	if err := cmp.Or(errMembers, err); err != nil {
 		return err
@@ -330,6 +331,6 @@ func (row *Row) expect(s *access.Scope, f attendance.EvalInput, slot attendance.
 	}
 
 	row.Expected, row.IsInSession = f.Expect(look), true
-	row.Seen, err = register.SeenByOthers(s.ReadTx, f, look, stored.hasObserved)
+	row.Seen, err = register.SeenByOthers(unchecked.Tx(s), f, look, stored.hasObserved)
 	return err
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/register"
 )
 
@@ -41,7 +42,7 @@ func Gaps(s *access.Scope, classes []register.Roll) (gaps []Gap, next attendance
 	if !s.HasLessons() {
 		return nil, 0, nil
 	}
-	bells, errBells := ReadBells(s.ReadTx)
+	bells, errBells := ReadBells(s)
 	sees, err := s.SeesLessons()
 	if err := cmp.Or(errBells, err); err != nil {
 		return nil, 0, err
@@ -55,7 +56,7 @@ func Gaps(s *access.Scope, classes []register.Roll) (gaps []Gap, next attendance
 		if class.Group.Kind != attendance.Class || !sees(l) {
 			continue
 		}
-		periods, err := bells.On(s.ReadTx, l.GroupID, today)
+		periods, err := bells.On(unchecked.Tx(s), l.GroupID, today)
 		if err != nil {
 			return nil, 0, err
 		}
@@ -198,7 +199,7 @@ func (w gapFinder) servedDuring(slot attendance.Slot) (map[uint64]bool, error) {
 		}
 		pupils := m.Pupils()
 		if len(pupils) == 0 {
-			if pupils, err = w.MembersDuring(m.GroupID, m.Days()); err != nil {
+			if pupils, err = unchecked.Tx(w).MembersDuring(m.GroupID, m.Days()); err != nil {
 				return nil, err
 			}
 		}
@@ -245,7 +246,7 @@ func (w gapFinder) usual(
 
 // hasLesson reports whether a group has a lesson on some days.
 func (w gapFinder) hasLesson(group uint64, days attendance.DayRange) (bool, error) {
-	for _, err := range w.LessonsOfGroup(group, days) {
+	for _, err := range unchecked.Tx(w).LessonsOfGroup(group, days) {
 		return err == nil, err
 	}
 	return false, nil

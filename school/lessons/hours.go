@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -218,7 +219,7 @@ func FindOutside(ctx context.Context, c *access.Caller, e Entry) (found *Outside
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		s.MarkChecked() // All who are signed in may read the hours.
 		if e.ID != 0 {
-			f, err := s.Fact(attendance.LessonFact, e.ID)
+			f, err := unchecked.Tx(s).Fact(attendance.LessonFact, e.ID)
 			if err != nil {
 				return err
 			}
@@ -229,7 +230,7 @@ func FindOutside(ctx context.Context, c *access.Caller, e Entry) (found *Outside
 			e.GroupID = stored.GroupID
 		}
 
-		_, own, err := readHours(s.ReadTx, e.GroupID, day)
+		_, own, err := readHours(unchecked.Tx(s), e.GroupID, day)
 		if err != nil {
 			return err
 		}

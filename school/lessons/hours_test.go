@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 func session(t *testing.T, start, end string) []attendance.Hours {
@@ -114,7 +115,7 @@ func (s *school) wantPeriods(group uint64, day attendance.Day, want string) {
 	s.T.Helper()
 	_, err := s.Caller(teacher).Read(s.T.Context(), cluster.Read{}, func(tx *access.Scope) error {
 		tx.MarkChecked()
-		periods, err := PeriodsOn(tx.ReadTx, group, day)
+		periods, err := PeriodsOn(unchecked.Tx(tx), group, day)
 		if err != nil {
 			return err
 		}

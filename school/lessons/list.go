@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // This file lists stored lessons, such as those of class 7A in March, with the pupils' marks. A mark, such as present,
@@ -17,7 +18,7 @@ import (
 
 // Find returns a lesson that the caller may read.
 func Find(s *access.Scope, id uint64) (Marked, error) {
-	f, err := s.Fact(attendance.LessonFact, id)
+	f, err := unchecked.Tx(s).Fact(attendance.LessonFact, id)
 	if err != nil {
 		return Marked{}, err
 	}
@@ -155,11 +156,11 @@ func (l List) readOf(
 	// A full page has one lesson too many, which proves that there is a next page.
 	isFull := func() bool { return l.Limit != 0 && len(page) > l.Limit }
 
-	stored := s.Lessons(days, selects)
+	stored := unchecked.Tx(s).Lessons(days, selects)
 	if groups != nil {
-		stored = s.LessonsOf(groups, days, selects)
+		stored = unchecked.Tx(s).LessonsOf(groups, days, selects)
 	} else if l.WithSubstitutes && l.TeacherID != 0 {
-		stored = s.LessonsOfTeacher(l.TeacherID, days)
+		stored = unchecked.Tx(s).LessonsOfTeacher(l.TeacherID, days)
 	}
 	for f, err := range stored {
 		if err != nil {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/store"
 )
@@ -81,7 +82,7 @@ type pupil struct {
 
 // NewMarker returns a marker for the lessons of some days. It also works for other days, but more slowly.
 func NewMarker(s *access.Scope, days attendance.DayRange) *Marker {
-	return &Marker{tx: s.ReadTx, turnouts: s.Turnouts(days, s.Now())}
+	return &Marker{tx: unchecked.Tx(s), turnouts: unchecked.Tx(s).Turnouts(days, s.Now())}
 }
 
 // daysOf returns the days from the first to the last of some lessons, which are in the order of a list.

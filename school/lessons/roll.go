@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -42,7 +43,7 @@ func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
 
 	roll.Reason = m.Title
 	roll.Call = attendance.RollCall{GroupID: m.GroupID, Day: m.Day, ByName: true, IsObserved: true}
-	members, err := s.MembersDuring(m.GroupID, m.Days())
+	members, err := unchecked.Tx(s).MembersDuring(m.GroupID, m.Days())
 	if err != nil {
 		return roll, err
 	}
@@ -94,7 +95,7 @@ func (m Marked) checkIsFirst(s *access.Scope, session attendance.DatedSession) e
 	if err != nil {
 		return err
 	}
-	closings, err := s.Closings(m.GroupID, m.Days())
+	closings, err := unchecked.Tx(s).Closings(m.GroupID, m.Days())
 	if err != nil {
 		return err
 	}
@@ -103,7 +104,7 @@ func (m Marked) checkIsFirst(s *access.Scope, session attendance.DatedSession) e
 		return errNoRoll
 	}
 
-	_, err = s.RollCall(m.GroupID, m.Day, session.Number)
+	_, err = unchecked.Tx(s).RollCall(m.GroupID, m.Day, session.Number)
 	if errors.Is(err, store.ErrNotFound) {
 		return nil
 	}

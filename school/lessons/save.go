@@ -14,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 )
 
@@ -146,7 +147,7 @@ func (e *Entry) fillTimes(ctx context.Context, c *access.Caller) error {
 		if !s.HasLessons() {
 			return access.ErrLessonsOff
 		}
-		periods, err := PeriodsOn(s.ReadTx, e.GroupID, day)
+		periods, err := PeriodsOn(unchecked.Tx(s), e.GroupID, day)
 		if err != nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/store"
@@ -25,7 +26,7 @@ func (s *school) approveRequests(user uint64) {
 	s.T.Helper()
 	all, err := schooltest.Read(s.School, admin, func(scope *access.Scope) ([]attendance.Fact, error) {
 		scope.MarkChecked()
-		return scope.FactsAbout(user, attendance.Always())
+		return unchecked.Tx(scope).FactsAbout(user, attendance.Always())
 	})
 	s.Must(err)
 
@@ -157,7 +158,7 @@ func (s *school) wantCodes(want string) {
 	s.T.Helper()
 	evaluated, err := schooltest.Read(s.School, admin, func(scope *access.Scope) ([]store.UserCodes, error) {
 		scope.MarkChecked()
-		return scope.Turnouts(monday.Only(), attendance.MaxMillis).Codes([]uint64{ani, budi, citra})
+		return unchecked.Tx(scope).Turnouts(monday.Only(), attendance.MaxMillis).Codes([]uint64{ani, budi, citra})
 	})
 	s.Must(err)
 	if got := fmt.Sprint(evaluated[0].Codes[0][0], evaluated[1].Codes[0][0], evaluated[2].Codes[0][0]); got != want {

@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -89,7 +90,7 @@ func repeat(s *access.Scope, earlier, day attendance.Day) (all []repeated, _ err
 		}
 		l := attendance.Lesson{Slot: m.Slot, HasPeriods: m.HasPeriods, First: m.First, Last: m.Last, Title: title}
 		l.Day, l.TeacherID = day, s.Viewer.ID
-		periods, errPeriods := PeriodsOn(s.ReadTx, l.GroupID, day)
+		periods, errPeriods := PeriodsOn(unchecked.Tx(s), l.GroupID, day)
 		since, errSince := recentSince(s, l)
 		may, err := mayEnter(s, l)
 		if err := cmp.Or(errPeriods, errSince, err); err != nil {
@@ -170,12 +171,12 @@ func Groups(s *access.Scope, day attendance.Day) ([]Offered, error) {
 
 // hasPupils reports whether a pupil is a member of a group on a day. A lesson without a pupil cannot be held.
 func hasPupils(s *access.Scope, group uint64, day attendance.Day) (bool, error) {
-	people, err := s.PeopleDuring(group, day.Only())
+	people, err := unchecked.Tx(s).PeopleDuring(group, day.Only())
 	if err != nil {
 		return false, err
 	}
 	for _, id := range people[store.Member] {
-		u, err := s.User(id)
+		u, err := unchecked.Tx(s).User(id)
 		if err != nil {
 			return false, err
 		}
@@ -189,7 +190,7 @@ func hasPupils(s *access.Scope, group uint64, day attendance.Day) (bool, error) 
 // headToReplace returns the first head of a lesson's group for whom the caller may substitute, or 0. It skips a head
 // without a recent lesson in the group, because most departments have no lessons at all.
 func headToReplace(s *access.Scope, l attendance.Lesson) (uint64, error) {
-	people, err := s.PeopleDuring(l.GroupID, l.Days())
+	people, err := unchecked.Tx(s).PeopleDuring(l.GroupID, l.Days())
 	if err != nil {
 		return 0, err
 	}

@@ -4,6 +4,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // Named is a group or a teacher that a form offers.
@@ -20,7 +21,7 @@ func Teachers(s *access.Scope, l attendance.Lesson) (all []Named, _ error) {
 		return nil, err
 	}
 
-	for u, err := range s.Staff() {
+	for u, err := range unchecked.Tx(s).Staff() {
 		if err != nil {
 			return nil, err
 		}

@@ -88,7 +88,7 @@ func (m *Machines) checkDates(ctx context.Context, c *access.Caller, lines []att
 	var now attendance.Millis
 	if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
 		zone, now = s.Params().Zone, s.Now()
-		machine, err = Find(s.ReadTx, c.Device.ID)
+		machine, err = Find(s, c.Device.ID)
 		return err
 	}); err != nil {
 		return dated{}, err

@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/store"
@@ -47,7 +48,7 @@ type Line struct {
 // the line with the key from.
 func Examine(s *access.Scope, machine uint64, from string, visit func(Line) bool) error {
 	x := newExaminer(s)
-	for waiting, err := range s.Bundle(machine, from) {
+	for waiting, err := range unchecked.Tx(s).Bundle(machine, from) {
 		if err != nil {
 			return err
 		}
@@ -70,7 +71,7 @@ func newExaminer(s *access.Scope) examiner { return examiner{s, make(map[string]
 func (x examiner) examine(waiting store.WaitingLine) (l Line, err error) {
 	user, known := x.holders[waiting.PIN]
 	if !known {
-		user, err = x.HolderID(waiting.Badge())
+		user, err = unchecked.Tx(x).HolderID(waiting.Badge())
 		if err != nil {
 			return Line{}, err
 		}
@@ -194,7 +195,7 @@ func (m *Machines) Decide(ctx context.Context, c *access.Caller, key string, d D
 	}
 	note.Note = describe(d.Since, d.shift())
 	if err := c.Find(ctx, func(s *access.Scope) error {
-		machine, err := Find(s.ReadTx, d.MachineID)
+		machine, err := Find(s, d.MachineID)
 		if err != nil {
 			return err
 		}
@@ -238,7 +239,7 @@ func (m *Machines) Run(ctx context.Context, c *access.Caller, t jobs.Task, progr
 		var machine Machine
 		command := attendance.DecideLines{MachineID: d.MachineID, Accept: d.Accept, Shift: d.shift()}
 		if _, err := c.Read(ctx, how, func(s *access.Scope) (err error) {
-			if machine, err = Find(s.ReadTx, d.MachineID); err == nil {
+			if machine, err = Find(s, d.MachineID); err == nil {
 				command.Lines, from, err = nextLines(s, machine.Token, d, from)
 			}
 			return err
@@ -273,7 +274,7 @@ func nextLines(s *access.Scope, machine attendance.Token, d Decision, after stri
 	})
 	// An accepted line needs its direction: arrival or departure.
 	for i := 0; i < len(lines) && d.Accept && err == nil; i++ {
-		lines[i].Kind, err = direction(s.ReadTx, machine, lines[i], d.shift())
+		lines[i].Kind, err = direction(unchecked.Tx(s), machine, lines[i], d.shift())
 	}
 	return lines, last, err
 }

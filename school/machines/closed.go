@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -67,7 +68,7 @@ func (x examiner) checkClosedMonths(accept attendance.DecideLines, confirmed cla
 		late.Add(l.UserID, day)
 	}
 
-	impact, err := late.Impact(x.ReadTx)
+	impact, err := late.Impact(unchecked.Tx(x))
 	if err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/machines/usb"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/store"
@@ -64,7 +65,7 @@ const maxUnknownPINs = 50
 // StartFile starts the job that stores the lines of a file.
 func (m *Machines) StartFile(ctx context.Context, c *access.Caller, log usb.Log, o FileOptions) (jobs.Job, error) {
 	if err := c.Find(ctx, func(s *access.Scope) error {
-		machine, err := findValid(s.ReadTx, o.MachineID)
+		machine, err := findValid(unchecked.Tx(s), o.MachineID)
 		if err != nil {
 			return err
 		}
@@ -125,7 +126,7 @@ func (m *Machines) RunFile(
 func (m *Machines) beginFile(ctx context.Context, c *access.Caller, o FileOptions) (*access.Caller, error) {
 	var machine Machine
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		machine, err = findValid(s.ReadTx, o.MachineID)
+		machine, err = findValid(unchecked.Tx(s), o.MachineID)
 		return err
 	})
 	if err == nil && !o.DryRun {
@@ -172,12 +173,12 @@ func (f *fileRun) classify(
 	upload *attendance.Upload, accept *attendance.DecideLines,
 ) error {
 	// Skip a line that the file repeats, or that is decided already.
-	line, isKnown, err := lookUp(x.ReadTx, machine, line)
+	line, isKnown, err := lookUp(unchecked.Tx(x), machine, line)
 	if err != nil {
 		return err
 	}
 	key := line.Key(machine)
-	if f.seen[key] || isKnown && !x.LineWaits(machine.ID, key) {
+	if f.seen[key] || isKnown && !unchecked.Tx(x).LineWaits(machine.ID, key) {
 		f.report.Known++
 		return nil
 	}
@@ -185,10 +186,10 @@ func (f *fileRun) classify(
 	// A known line is in the bundle, and keeps the time at which it was received.
 	waiting := store.WaitingLine{MachineLine: line, Key: key, Received: x.Now()}
 	if isKnown {
-		if waiting, err = x.WaitingLine(machine.ID, key); err != nil {
+		if waiting, err = unchecked.Tx(x).WaitingLine(machine.ID, key); err != nil {
 			return err
 		}
-	} else if mayBePadded(x.ReadTx, line.PIN) {
+	} else if mayBePadded(unchecked.Tx(x), line.PIN) {
 		f.report.Ambiguous++
 		return nil
 	}
@@ -218,7 +219,7 @@ func (f *fileRun) classify(
 	at := (line.Wall + accept.Shift).Time().UTC().Format(time.DateTime)
 	f.report.Accepted++
 	f.report.First, f.report.Last = min(cmp.Or(f.report.First, at), at), max(f.report.Last, at)
-	if line.Kind, err = direction(x.ReadTx, machine, line, accept.Shift); err != nil {
+	if line.Kind, err = direction(unchecked.Tx(x), machine, line, accept.Shift); err != nil {
 		return err
 	}
 	accept.Lines = append(accept.Lines, line)
@@ -234,17 +235,17 @@ func (f *fileRun) canAccept(x examiner, machine attendance.Token, l Line) (bool,
 	if l.Obstacle != None {
 		return false, nil
 	}
-	u, err := x.User(l.UserID)
+	u, err := unchecked.Tx(x).User(l.UserID)
 	if err != nil {
 		return false, err
 	}
 	// A machine may be limited to some groups. Without groups, it serves all users.
-	isServed := len(machine.Groups) == 0 || x.TakesPart(u.ID, machine.Groups)
-	mayCheckIn, err := x.MayCheckIn(u, l.At)
-	if err != nil || !mayCheckIn || !isServed || mayBePadded(x.ReadTx, l.PIN) {
+	isServed := len(machine.Groups) == 0 || unchecked.Tx(x).TakesPart(u.ID, machine.Groups)
+	mayCheckIn, err := unchecked.Tx(x).MayCheckIn(u, l.At)
+	if err != nil || !mayCheckIn || !isServed || mayBePadded(unchecked.Tx(x), l.PIN) {
 		return false, err
 	}
-	cutoff, err := x.Cutoff(x.Params().Deferral, x.Now())
+	cutoff, err := unchecked.Tx(x).Cutoff(x.Params().Deferral, x.Now())
 	if err != nil {
 		return false, err
 	}

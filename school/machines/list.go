@@ -8,6 +8,9 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -33,7 +36,8 @@ func (m Machine) IsSilent(heard, now attendance.Millis) bool {
 }
 
 // Find returns a machine, or store.ErrNotFound.
-func Find(tx *store.ReadTx, id uint64) (m Machine, err error) {
+func Find(state structure.Reader, id uint64) (m Machine, err error) {
+	tx := unchecked.Tx(state)
 	if m.Token, err = tx.MachineToken(id); err != nil {
 		return m, err
 	}
@@ -62,8 +66,11 @@ func All(tx *store.ReadTx) (all []Machine, err error) {
 
 // List returns all machines, each with its entry of contacts, which is from [Machines.Contacts]. It also returns the
 // contacts of unknown machines, the latest first.
-func List(tx *store.ReadTx, contacts map[string]Contact) (known []Machine, unknown []Contact, err error) {
-	known, err = All(tx)
+func List(s *access.Scope, contacts map[string]Contact) (known []Machine, unknown []Contact, err error) {
+	if err := s.NeedEveryone(); err != nil {
+		return nil, nil, err
+	}
+	known, err = All(unchecked.Tx(s))
 	if err != nil {
 		return nil, nil, err
 	}

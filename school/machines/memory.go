@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -168,7 +169,7 @@ func takenBy(s *access.Scope, machine Machine, lines []attendance.MachineLine) (
 	if machine.Request.Stage != attendance.MemoryRepeated || len(lines) == 0 {
 		return attendance.Memory{}, nil
 	}
-	_, isKnown, err := lookUp(s.ReadTx, machine.Token, lines[0])
+	_, isKnown, err := lookUp(unchecked.Tx(s), machine.Token, lines[0])
 	if err != nil {
 		return attendance.Memory{}, err
 	}
@@ -191,7 +192,7 @@ func (m *Machines) advance(ctx context.Context, c *access.Caller, request attend
 // findCaller returns the machine that calls.
 func findCaller(ctx context.Context, c *access.Caller) (machine Machine, err error) {
 	_, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
-		machine, err = Find(s.ReadTx, c.Device.ID)
+		machine, err = Find(s, c.Device.ID)
 		return err
 	})
 	return machine, err

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
@@ -30,7 +31,7 @@ func ReadAgain(ctx context.Context, c *access.Caller, key string, machine uint64
 // change stores an item of a machine, unless the machine is unknown or revoked.
 func change(ctx context.Context, c *access.Caller, key string, machine uint64, put attendance.PutItem) error {
 	if err := c.Find(ctx, func(s *access.Scope) error {
-		_, err := findValid(s.ReadTx, machine)
+		_, err := findValid(unchecked.Tx(s), machine)
 		return err
 	}); err != nil {
 		return err

@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -44,7 +45,7 @@ func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attenda
 	var resendProof attendance.Memory
 	// Divide the lines, and see whether they prove that the machine is resending its log as requested.
 	if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
-		if before, err = Find(s.ReadTx, c.Device.ID); err != nil {
+		if before, err = Find(s, c.Device.ID); err != nil {
 			return err
 		}
 		if resendProof, err = takenBy(s, before, lines); err != nil {
@@ -95,7 +96,7 @@ func addToBundle(ctx context.Context, c *access.Caller, all attendance.Upload) e
 		command := attendance.Upload{IsMisdated: all.IsMisdated}
 		if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 			for ; len(old) > 0 && len(command.Lines) < linesPerStep; old = old[1:] {
-				line, isKnown, err := lookUp(s.ReadTx, *c.Device, old[0])
+				line, isKnown, err := lookUp(unchecked.Tx(s), *c.Device, old[0])
 				if err != nil {
 					return err
 				}
@@ -149,7 +150,7 @@ func sortLines(s *access.Scope, machine attendance.Token, d dated) (u sorted, er
 			continue
 		}
 
-		line, isKnown, err := lookUp(s.ReadTx, machine, line)
+		line, isKnown, err := lookUp(unchecked.Tx(s), machine, line)
 		if err != nil {
 			return sorted{}, err
 		}
@@ -159,7 +160,7 @@ func sortLines(s *access.Scope, machine attendance.Token, d dated) (u sorted, er
 		}
 		seen[key] = true
 
-		cameAhead, err := s.LineCameAhead(machine.ID, key)
+		cameAhead, err := unchecked.Tx(s).LineCameAhead(machine.ID, key)
 		if err != nil {
 			return sorted{}, err
 		}
@@ -168,7 +169,8 @@ func sortLines(s *access.Scope, machine attendance.Token, d dated) (u sorted, er
 			again = append(again, checkIn{key, b})
 			continue
 		}
-		if s.LineDecided(key) && s.Now()-at <= maxDelay { // an earlier attempt at this upload may have decided it
+		// An earlier attempt at this upload may have decided it.
+		if unchecked.Tx(s).LineDecided(key) && s.Now()-at <= maxDelay {
 			continue
 		}
 		if isKnown {
@@ -206,7 +208,7 @@ func areReal(s *access.Scope, machine attendance.Token, again []checkIn, rest []
 		return false, nil
 	}
 	for _, line := range rest {
-		if _, isKnown, err := lookUp(s.ReadTx, machine, line); err != nil || isKnown {
+		if _, isKnown, err := lookUp(unchecked.Tx(s), machine, line); err != nil || isKnown {
 			return false, err
 		}
 	}
@@ -224,7 +226,7 @@ func readClock(s *access.Scope, machine attendance.Token, lines []attendance.Mac
 	}
 	newest := slices.MaxFunc(lines, func(a, b attendance.MachineLine) int { return cmp.Compare(a.Wall, b.Wall) })
 	_, isUnreadable := newest.Unreadable()
-	_, isKnown, err := lookUp(s.ReadTx, machine, newest)
+	_, isKnown, err := lookUp(unchecked.Tx(s), machine, newest)
 	switch offset := s.Params().Zone.Instant(newest.Wall) - s.Now(); {
 	case err != nil || isKnown || isUnreadable:
 		return Finding{}, err
@@ -242,7 +244,7 @@ func readClock(s *access.Scope, machine attendance.Token, lines []attendance.Mac
 // holder whom the machine serves. Today's lines with such a PIN are checked in, so that the front desk can review them.
 func needsPerson(s *access.Scope, line attendance.MachineLine, at attendance.Millis) (bool, error) {
 	p := s.Params()
-	cutoff, err := s.Cutoff(p.Deferral, s.Now())
+	cutoff, err := unchecked.Tx(s).Cutoff(p.Deferral, s.Now())
 	if err != nil {
 		return false, err
 	}
@@ -255,18 +257,18 @@ func needsPerson(s *access.Scope, line attendance.MachineLine, at attendance.Mil
 	if at >= s.Params().Zone.Start(s.Today()) {
 		return false, nil
 	}
-	holder, err := s.HolderID(line.Badge())
+	holder, err := unchecked.Tx(s).HolderID(line.Badge())
 	if err != nil {
 		return false, err
 	}
 	if holder == 0 {
 		return true, nil
 	}
-	u, err := s.User(holder)
+	u, err := unchecked.Tx(s).User(holder)
 	if err != nil {
 		return false, err
 	}
-	mayCheckIn, err := s.MayCheckIn(u, at)
+	mayCheckIn, err := unchecked.Tx(s).MayCheckIn(u, at)
 	if err != nil {
 		return false, err
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -83,13 +84,13 @@ func (a Admission) Namesake(s *access.Scope) (_ attendance.User, found bool, _ e
 	if err != nil {
 		return attendance.User{}, false, err
 	}
-	people, err := s.PeopleDuring(class.ID, firstDay.Onwards())
+	people, err := unchecked.Tx(s).PeopleDuring(class.ID, firstDay.Onwards())
 	if err != nil {
 		return attendance.User{}, false, err
 	}
 
 	for _, id := range people[store.Member] {
-		u, err := s.User(id)
+		u, err := unchecked.Tx(s).User(id)
 		if err != nil {
 			return attendance.User{}, false, err
 		}

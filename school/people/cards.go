@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -35,11 +36,39 @@ var (
 		"A printed card or a barcode cannot be linked. Correct the day instead.")
 )
 
+// UnknownBadges returns, in ascending order, the event of the first check-in of each badge that still belongs to no
+// user. It covers the check-ins from a time to the end of a day.
+func UnknownBadges(s *access.Scope, since attendance.Millis, last attendance.Day) (firsts []uint64, _ error) {
+	if err := s.NeedEveryoneToday(); err != nil {
+		return nil, err
+	}
+	tx := unchecked.Tx(s)
+	seen := make(map[attendance.Identifier]bool)
+	for day, _ := tx.Params().Zone.Day(since); day <= last; day++ {
+		for badge, seq := range tx.UnknownBadges(day, attendance.Identifier{}) {
+			if seen[badge] {
+				continue
+			}
+			e, errEvent := tx.Event(seq)
+			user, err := tx.HolderID(badge)
+			if err := cmp.Or(errEvent, err); err != nil {
+				return nil, err
+			}
+			if tap, _ := e.Detail.(attendance.Tap); user == 0 && tap.At >= since {
+				seen[badge] = true
+				firsts = append(firsts, seq)
+			}
+		}
+	}
+	slices.Sort(firsts)
+	return firsts, nil
+}
+
 // UnknownBadge returns the check-in with an event sequence number, and the id of the device that sent it. It returns a
 // problem unless the badge was unknown, and the check-in is from today or from a session that is still running
 // overnight.
 func UnknownBadge(s *access.Scope, seq uint64) (tap attendance.Tap, device uint64, err error) {
-	e, err := s.Event(seq)
+	e, err := unchecked.Tx(s).Event(seq)
 	if err != nil {
 		return attendance.Tap{}, 0, err
 	}
@@ -73,7 +102,7 @@ func LinkBadge(
 ) (replaces bool, _ error) {
 	var tap attendance.Tap
 	if err := c.Find(ctx, func(s *access.Scope) error {
-		u, err := s.User(link.User)
+		u, err := unchecked.Tx(s).User(link.User)
 		if err != nil || !MayLinkBadge(c, u) {
 			return cmp.Or(err, error(errNotForDesk))
 		}
@@ -85,7 +114,7 @@ func LinkBadge(
 			return errNotLinkable
 		}
 
-		former, err := cards.Holder(s.ReadTx, tap.Badge)
+		former, err := cards.Holder(s, tap.Badge)
 		if err != nil {
 			return err
 		}
@@ -123,7 +152,7 @@ func LearnFormat(s *access.Scope, current attendance.CardFormat, text string) (a
 		if notCard != nil {
 			continue
 		}
-		user, err := s.HolderID(card)
+		user, err := unchecked.Tx(s).HolderID(card)
 		switch {
 		case err != nil:
 			return "", err
@@ -141,9 +170,12 @@ func LearnFormat(s *access.Scope, current attendance.CardFormat, text string) (a
 }
 
 // ActiveMembers returns the active members of a group in the order of its list.
-func ActiveMembers(tx *store.ReadTx, group uint64) (members []attendance.User, err error) {
-	for _, id := range tx.PeopleOf(group, store.Member) {
-		u, err := tx.User(id)
+func ActiveMembers(s *access.Scope, group uint64) (members []attendance.User, err error) {
+	if err := s.NeedGroupWithinReach(group); err != nil {
+		return nil, err
+	}
+	for _, id := range s.PeopleOf(group, store.Member) {
+		u, err := unchecked.Tx(s).User(id)
 		if err != nil {
 			return nil, err
 		}

@@ -5,12 +5,21 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
 // WithoutClass returns the active pupils who are in no class, by name. It omits the [EarlierLeavers], and those who
 // join a class on a later day. It returns nil if no class has any member. It checks no permissions.
-func WithoutClass(tx *store.ReadTx, today attendance.Day) (pupils []attendance.User, err error) {
+func WithoutClass(s *access.Scope) ([]attendance.User, error) {
+	if err := s.NeedEveryoneToday(); err != nil {
+		return nil, err
+	}
+	return withoutClass(unchecked.Tx(s), s.Today())
+}
+
+func withoutClass(tx *store.ReadTx, today attendance.Day) (pupils []attendance.User, err error) {
 	placed, err := placedUsers(tx)
 	if err != nil || placed == nil {
 		return nil, err

@@ -5,6 +5,9 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -27,7 +30,14 @@ type Coming struct {
 }
 
 // ReadComing returns a group with its coming people.
-func ReadComing(tx *store.ReadTx, g attendance.Group, today attendance.Day) (Coming, error) {
+func ReadComing(s *access.Scope, g attendance.Group, today attendance.Day) (Coming, error) {
+	if err := s.NeedEveryone(); err != nil {
+		return Coming{}, err
+	}
+	return readComing(unchecked.Tx(s), g, today)
+}
+
+func readComing(tx *store.ReadTx, g attendance.Group, today attendance.Day) (Coming, error) {
 	all, err := tx.MembershipsIn(g.ID)
 	if err != nil {
 		return Coming{}, err
@@ -133,10 +143,10 @@ func WithoutCard(groups ...Coming) (ids []uint64) {
 type Readiness struct{ Pupils, Cards, Guardians, Links int }
 
 // ReadinessOf counts the coming pupils of some classes.
-func ReadinessOf(tx *store.ReadTx, classes ...Coming) (r Readiness, err error) {
+func ReadinessOf(tx structure.Reader, classes ...Coming) (r Readiness, err error) {
 	for _, class := range classes {
 		for _, u := range class.Pupils() {
-			if err := r.add(tx, u); err != nil {
+			if err := r.add(unchecked.Tx(tx), u); err != nil {
 				return Readiness{}, err
 			}
 		}

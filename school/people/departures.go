@@ -20,7 +20,7 @@ type Departures struct {
 // PickLeavers returns the users among the given ids who can leave the school together: all active users except the
 // caller. So the caller keeps the permission to finish the change.
 func PickLeavers(s *access.Scope, users []uint64) (Picked, error) {
-	p, err := PickActive(s.ReadTx, users)
+	p, err := PickActive(s, users)
 	if err != nil {
 		return Picked{}, err
 	}

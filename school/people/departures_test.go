@@ -4,10 +4,11 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/schooltest"
-	"github.com/hadir-school/hadir/store"
 )
 
 func TestInterruptedDeparturesCanBeRepeated(t *testing.T) {
@@ -27,12 +28,12 @@ func TestInterruptedDeparturesCanBeRepeated(t *testing.T) {
 		}
 		s.Must(err)
 
-		s.Must(s.State.View(func(tx *store.ReadTx) error {
-			active, err := people.PickActive(tx, []uint64{admin, ani, budi, citra})
+		s.Must(caller.Find(s.T.Context(), func(scope *access.Scope) error {
+			active, err := people.PickActive(scope, []uint64{admin, ani, budi, citra})
 			if err != nil {
 				return err
 			}
-			members, err := classlist.Members(tx, class, attendance.Always())
+			members, err := classlist.Members(unchecked.Tx(scope), class, attendance.Always())
 			if err != nil {
 				return err
 			}

@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 )
@@ -32,7 +33,7 @@ type Lacks map[uint64][]Lack
 // ReadLacks returns what the pupils lack. It examines the pupils from [WithoutClass], and the pupils of the classes in
 // groups.
 func ReadLacks(tx *store.ReadTx, today attendance.Day, groups []Coming) (Lacks, error) {
-	pupils, err := WithoutClass(tx, today)
+	pupils, err := withoutClass(tx, today)
 	if err != nil {
 		return nil, err
 	}
@@ -110,15 +111,15 @@ func ReadDirectory(s *access.Scope, f DirectoryFilter, after uint64, limit int) 
 	if err != nil {
 		return Directory{}, err
 	}
-	lacks, errLacks := ReadLacks(s.ReadTx, s.Today(), groups)
-	class, err := s.PeopleDuring(f.Class, s.Today().Onwards())
+	lacks, errLacks := ReadLacks(unchecked.Tx(s), s.Today(), groups)
+	class, err := unchecked.Tx(s).PeopleDuring(f.Class, s.Today().Onwards())
 	if err := cmp.Or(errLacks, err); err != nil {
 		return Directory{}, err
 	}
 	inClass := slices.Concat(class[store.Member], class[store.Responsible])
 
 	d := Directory{Lacks: make(Lacks)}
-	d.Users, d.Next, err = pageByName(s.ReadTx, after, limit, func(visit func(attendance.User)) error {
+	d.Users, d.Next, err = pageByName(unchecked.Tx(s), after, limit, func(visit func(attendance.User)) error {
 		return eachUser(s, f.UserFilter, func(u attendance.User) {
 			if !f.keeps(u) || f.Class != 0 && !slices.Contains(inClass, u.ID) {
 				return

@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
@@ -122,7 +123,7 @@ func countStaying(tx *store.ReadTx, user uint64, of Membership) (others, staying
 
 // OtherLeavers returns the [EarlierLeavers] except the caller, who must keep the permission to settle them.
 func OtherLeavers(s *access.Scope) ([]Leaver, error) {
-	all, err := EarlierLeavers(s.ReadTx)
+	all, err := EarlierLeavers(unchecked.Tx(s))
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -35,7 +36,7 @@ func ReadBeforeFirstDay(s *access.Scope, group uint64) (c Coming, isBefore bool,
 	}
 	// CountsFrom is the first day on which the school's attendance counts.
 	if g.Members == 0 || s.Params().CountsFrom > s.Today() {
-		if c, err = ReadComing(s.ReadTx, g, s.Today()); err != nil {
+		if c, err = readComing(unchecked.Tx(s), g, s.Today()); err != nil {
 			return c, false, err
 		}
 		c.First = max(c.First, s.Params().CountsFrom)

@@ -6,6 +6,8 @@ import (
 	"sync"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -23,7 +25,11 @@ type FormerCards struct {
 
 // Holder returns the user who last had a card that now belongs to nobody. It returns the zero User for any other badge,
 // and if that user has left the school, because a leaver's card is free for another person.
-func (x *FormerCards) Holder(tx *store.ReadTx, badge attendance.Identifier) (attendance.User, error) {
+func (x *FormerCards) Holder(s *access.Scope, badge attendance.Identifier) (attendance.User, error) {
+	if err := s.NeedEveryoneToday(); err != nil {
+		return attendance.User{}, err
+	}
+	tx := unchecked.Tx(s)
 	if badge.Kind != attendance.Card {
 		return attendance.User{}, nil
 	}

@@ -4,14 +4,15 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/schooltest"
-	"github.com/hadir-school/hadir/store"
 )
 
 func TestReplacedCardIsKnownWhileItsHolderIsAtTheSchool(t *testing.T) {
 	s := schooltest.New(t)
 	ani, budi := s.AddUser("Ani", attendance.Student), s.AddUser("Budi", attendance.Student)
+	admin := s.Caller(s.AddUser("Admin", attendance.Admin))
 	lost := attendance.Identifier{Kind: attendance.Card, Value: "0563537489"}
 	give := func(user uint64, card string) {
 		id := attendance.Identifier{Kind: attendance.Card, Value: card}
@@ -21,8 +22,8 @@ func TestReplacedCardIsKnownWhileItsHolderIsAtTheSchool(t *testing.T) {
 	wantHolder := func(step string, want uint64) {
 		t.Helper()
 		for _, cards := range []*people.FormerCards{&following, new(people.FormerCards)} {
-			s.Must(s.State.View(func(tx *store.ReadTx) error {
-				u, err := cards.Holder(tx, lost)
+			s.Must(admin.Find(t.Context(), func(scope *access.Scope) error {
+				u, err := cards.Holder(scope, lost)
 				if err != nil {
 					return err
 				}
@@ -47,8 +48,8 @@ func TestReplacedCardIsKnownWhileItsHolderIsAtTheSchool(t *testing.T) {
 	s.Do(attendance.DeactivateUser{UserID: budi})
 	wantHolder("of a leaver", 0)
 	s.Do(attendance.EraseUser{UserID: budi})
-	if err := s.State.View(func(tx *store.ReadTx) error {
-		_, err := new(people.FormerCards).Holder(tx, lost)
+	if err := admin.Find(t.Context(), func(scope *access.Scope) error {
+		_, err := new(people.FormerCards).Holder(scope, lost)
 		return err
 	}); err != nil {
 		t.Errorf("with erased events: %v", err)

@@ -12,7 +12,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -27,7 +29,7 @@ type Group struct {
 }
 
 // ReadGroup returns a group with its people.
-func ReadGroup(tx *store.ReadTx, g attendance.Group) Group {
+func ReadGroup(tx structure.Reader, g attendance.Group) Group {
 	return Group{g, tx.PeopleOf(g.ID, store.Member), tx.PeopleOf(g.ID, store.Responsible)}
 }
 
@@ -68,7 +70,7 @@ func Groups(s *access.Scope, f GroupFilter, after uint64, limit int) (groups []a
 // groupPage returns a full page of visible groups.
 func groupPage(s *access.Scope, after uint64) (page []attendance.Group, err error) {
 	if s.Everyone() {
-		return s.Groups(after, store.MaxPage)
+		return unchecked.Tx(s).Groups(after, store.MaxPage)
 	}
 	own := s.OwnGroups()
 	first, found := slices.BinarySearch(own, after)
@@ -244,16 +246,16 @@ func split(b attendance.PutGroup) (parts []attendance.PutGroup) {
 func CreateGroup(ctx context.Context, c *access.Caller, key string, change GroupChange) (will Group, err error) {
 	var b attendance.PutGroup
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		if b, will, err = change.plan(s.ReadTx, attendance.Group{}); err != nil {
+		if b, will, err = change.plan(unchecked.Tx(s), attendance.Group{}); err != nil {
 			return err
 		}
 		// A retry finds the class that the first request has created.
 		for _, used := range []string{key, key + ".group"} {
-			if _, isRetry, err := s.Key(c.Principal(), used); err != nil || isRetry {
+			if _, isRetry, err := unchecked.Tx(s).Key(c.Principal(), used); err != nil || isRetry {
 				return err
 			}
 		}
-		return checkClassName(s.ReadTx, attendance.Group{}, will.Group)
+		return checkClassName(unchecked.Tx(s), attendance.Group{}, will.Group)
 	}); err != nil {
 		return will, problem.NotDone(key, err)
 	}
@@ -287,19 +289,19 @@ func ChangeGroup(ctx context.Context, c *access.Caller, key string, id uint64, c
 		if err != nil {
 			return err
 		}
-		before, known, err := decidedChange(s.ReadTx, c, key)
+		before, known, err := decidedChange(unchecked.Tx(s), c, key)
 		switch {
 		case err != nil:
 			return err
 		case !known:
-			if b, will, err = change.plan(s.ReadTx, g); err != nil {
+			if b, will, err = change.plan(unchecked.Tx(s), g); err != nil {
 				return err
 			}
-			return checkClassName(s.ReadTx, g, will.Group)
+			return checkClassName(unchecked.Tx(s), g, will.Group)
 		case before.Group.ID != id || !change.allows(before):
 			return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.KeyReused})
 		}
-		will, replayed = ReadGroup(s.ReadTx, g), true
+		will, replayed = ReadGroup(s, g), true
 		return nil
 	})
 	switch {
@@ -378,13 +380,13 @@ func IsClassInUse(s *access.Scope, g attendance.Group) (bool, error) {
 	if g.Kind != attendance.Class {
 		return false, nil
 	}
-	users, err := s.PeopleDuring(g.ID, s.Today().Onwards())
+	users, err := unchecked.Tx(s).PeopleDuring(g.ID, s.Today().Onwards())
 	if err != nil {
 		return false, err
 	}
 
 	for _, id := range users[store.Member] {
-		u, err := s.User(id)
+		u, err := unchecked.Tx(s).User(id)
 		if err != nil {
 			return false, err
 		}
@@ -403,7 +405,8 @@ func DeleteGroup(ctx context.Context, c *access.Caller, key string, id uint64) e
 		g, err := s.Group(id)
 		if errors.Is(err, store.ErrNotFound) {
 			// A retry finds the group deleted. It goes on, and gets the first outcome.
-			if before, known, err := decidedChange(s.ReadTx, c, key); err != nil || (known && before.Group.ID == id) {
+			if before, known, err := decidedChange(unchecked.Tx(s), c, key); err != nil ||
+				(known && before.Group.ID == id) {
 				return err
 			}
 		}
@@ -411,7 +414,7 @@ func DeleteGroup(ctx context.Context, c *access.Caller, key string, id uint64) e
 			return err
 		}
 		none := Edit{Whole: new([]uint64)}
-		b, _, err := GroupChange{Members: none, Teachers: none}.plan(s.ReadTx, g)
+		b, _, err := GroupChange{Members: none, Teachers: none}.plan(unchecked.Tx(s), g)
 		if err != nil {
 			return err
 		}

@@ -3,15 +3,16 @@ package people
 import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/classlist"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // Headcount contains the numbers of active people, excluding administrators.
 type Headcount struct{ Pupils, Teachers, NonTeaching int }
 
 // CountActive counts the active people. It checks no permissions.
-func CountActive(tx *store.ReadTx) (n Headcount, _ error) {
-	err := eachActive(tx, func(u attendance.User) {
+func CountActive(tx structure.Reader) (n Headcount, _ error) {
+	err := eachActive(unchecked.Tx(tx), func(u attendance.User) {
 		switch {
 		case u.Role == attendance.Student:
 			n.Pupils++
@@ -25,7 +26,7 @@ func CountActive(tx *store.ReadTx) (n Headcount, _ error) {
 }
 
 // CountMembers returns the number of members who belong to a group on a day.
-func CountMembers(tx *store.ReadTx, group uint64, day attendance.Day) (uint64, error) {
-	members, err := classlist.Members(tx, group, day.Only())
+func CountMembers(tx structure.Reader, group uint64, day attendance.Day) (uint64, error) {
+	members, err := classlist.Members(unchecked.Tx(tx), group, day.Only())
 	return uint64(len(members)), err
 }

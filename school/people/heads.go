@@ -7,15 +7,19 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
 
 // This file changes the teachers who are in charge of groups, such as the homeroom teachers for a new school year.
 
-// ActiveStaff returns the users who can be in charge of a group, by name. It checks no permissions.
-func ActiveStaff(tx *store.ReadTx) (staff []attendance.User, _ error) {
-	for u, err := range tx.Staff() {
+// ActiveStaff returns the users who can be in charge of a group, by name.
+func ActiveStaff(s *access.Scope) (staff []attendance.User, _ error) {
+	if err := s.NeedEveryone(); err != nil {
+		return nil, err
+	}
+	for u, err := range unchecked.Tx(s).Staff() {
 		if err != nil {
 			return nil, err
 		}
@@ -77,14 +81,14 @@ func (h Handover) plan(s *access.Scope) (joins []attendance.Join, err error) {
 	if _, err := s.Group(h.Group); err != nil {
 		return nil, err
 	}
-	all, err := s.MembershipsIn(h.Group)
+	all, err := unchecked.Tx(s).MembershipsIn(h.Group)
 	if err != nil {
 		return nil, err
 	}
 
 	day := turnover(all, s.Today())
 	if h.To != 0 {
-		if err := checkPeople(s.ReadTx, "teachers", []uint64{h.To}, true); err != nil {
+		if err := checkPeople(unchecked.Tx(s), "teachers", []uint64{h.To}, true); err != nil {
 			return nil, err
 		}
 		joins = append(joins, attendance.Join{

@@ -14,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 )
 
@@ -142,14 +143,14 @@ func putUser(ctx context.Context, c *access.Caller, key string, b attendance.Put
 	var taken error
 	_, err = c.Read(ctx, cluster.Read{MinIndex: c.Trace().Index}, func(s *access.Scope) error {
 		u := b.Apply(attendance.User{ID: b.UserID})
-		kind := s.Taken(u)
+		kind := unchecked.Tx(s).Taken(u)
 		if kind == 0 {
 			return nil
 		}
 		if p.Code == problem.CodeIdentifierTaken { // The other code already names its field.
 			p.Fields = []invalid.Field{invalid.New(kind.String(), invalid.Taken)}
 		}
-		owner, err := s.Holder(attendance.Identifier{Kind: kind, Value: u.Identifier(kind)})
+		owner, err := unchecked.Tx(s).Holder(attendance.Identifier{Kind: kind, Value: u.Identifier(kind)})
 		if err != nil {
 			return err
 		}
@@ -161,3 +162,11 @@ func putUser(ctx context.Context, c *access.Caller, key string, b attendance.Put
 
 // Mention returns a text that Match resolves to this user alone.
 func Mention(u attendance.User) string { return cmp.Or(u.SignInName(), fmt.Sprint("#", u.ID)) }
+
+// SharedPINs returns the sets of users whom an attendance machine cannot tell apart by their PINs.
+func SharedPINs(s *access.Scope) ([][]uint64, error) {
+	if err := s.NeedEveryone(); err != nil {
+		return nil, err
+	}
+	return unchecked.Tx(s).SharedPINs(), nil
+}

@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -99,10 +100,10 @@ func depart(ctx context.Context, c *access.Caller, key string, x Departure) (isD
 		if err := s.Need(x.User); err != nil {
 			return err
 		}
-		if err := checkNotLastAdmin(s.ReadTx, x.User); err != nil {
+		if err := checkNotLastAdmin(unchecked.Tx(s), x.User); err != nil {
 			return err
 		}
-		if u, err = s.User(x.User); err != nil {
+		if u, err = unchecked.Tx(s).User(x.User); err != nil {
 			return err
 		}
 		joins, err = x.joins(s)
@@ -142,7 +143,11 @@ func depart(ctx context.Context, c *access.Caller, key string, x Departure) (isD
 
 // LatestDeparture returns the latest departure of a user of which an undo would still restore something for her. It
 // returns the zero Act if there is none.
-func LatestDeparture(tx *store.ReadTx, user uint64) (store.Act, error) {
+func LatestDeparture(s *access.Scope, user uint64) (store.Act, error) {
+	if err := s.NeedWithinReach(user); err != nil {
+		return store.Act{}, err
+	}
+	tx := unchecked.Tx(s)
 	act, err := tx.LatestActAbout(user, attendance.DepartureAct)
 	if err != nil || act.ID == 0 {
 		return store.Act{}, err
@@ -169,14 +174,14 @@ func setLastDay(ctx context.Context, c *access.Caller, key string, user uint64, 
 		if err := s.Need(user); err != nil {
 			return err
 		}
-		u, err := s.User(user)
+		u, err := unchecked.Tx(s).User(user)
 		if err != nil {
 			return err
 		}
 		if !u.Active {
 			return problem.InvalidField("active", invalid.Deactivated)
 		}
-		joins, err = extensions(s.ReadTx, u, day)
+		joins, err = extensions(unchecked.Tx(s), u, day)
 		return err
 	}); err != nil {
 		return problem.NotDone(key, err)
@@ -227,11 +232,11 @@ func leaveClassesAsStaff(ctx context.Context, c *access.Caller, key string, b at
 
 	var joins []attendance.Join
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		u, err := s.User(b.UserID)
-		if err != nil || u.Role != attendance.Student || u.Erased || s.Taken(b.Apply(u)) != 0 {
+		u, err := unchecked.Tx(s).User(b.UserID)
+		if err != nil || u.Role != attendance.Student || u.Erased || unchecked.Tx(s).Taken(b.Apply(u)) != 0 {
 			return err
 		}
-		stays, err := staysOf(s.ReadTx, u.ID)
+		stays, err := staysOf(unchecked.Tx(s), u.ID)
 		if err != nil {
 			return err
 		}
@@ -266,7 +271,7 @@ func checkNotLastAdmin(tx *store.ReadTx, user uint64) error {
 func AbsentSince(s *access.Scope, user uint64) (since attendance.Day, _ error) {
 	const maxDays = 31
 	days := attendance.DayRange{Since: s.Today() - maxDays, Until: s.Today() + 1}
-	register, err := s.Register(days)
+	register, err := unchecked.Tx(s).Register(days)
 	if err != nil {
 		return 0, err
 	}

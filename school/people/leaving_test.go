@@ -6,7 +6,9 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/store"
@@ -73,11 +75,11 @@ func TestUndoneDepartureRestoresHomeroomAndPlannedLastDay(t *testing.T) {
 	s.AddGroup("7A", attendance.Class, nil, sri)
 	s.AddGroup("Guru", attendance.Department, []uint64{sri})
 	read := func() (account string, departure store.Act) {
-		s.Must(s.State.View(func(tx *store.ReadTx) error {
-			p, err := tx.Person(sri)
+		s.Must(s.Caller(admin).Find(t.Context(), func(scope *access.Scope) error {
+			p, err := unchecked.Tx(scope).Person(sri)
 			s.Must(err)
 			account = fmt.Sprint(p.User.Active, p.User.LastDay, p.Inactive, p.Memberships)
-			departure, err = people.LatestDeparture(tx, sri)
+			departure, err = people.LatestDeparture(scope, sri)
 			return err
 		}))
 		return account, departure

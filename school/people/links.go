@@ -7,6 +7,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -26,7 +28,7 @@ func HasLink(tx *store.ReadTx, pupil uint64) (bool, error) {
 func IssueLinks(ctx context.Context, c *access.Caller, random io.Reader, users []uint64) error {
 	var lacking []uint64
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		pupils, err := PickPupils(s.ReadTx, users)
+		pupils, err := PickPupils(s, users)
 		if err != nil {
 			return err
 		}
@@ -35,7 +37,7 @@ func IssueLinks(ctx context.Context, c *access.Caller, random io.Reader, users [
 				return err
 			}
 		}
-		lacking, err = WithoutLink(s.ReadTx, Coming{People: pupils.Users})
+		lacking, err = WithoutLink(s, Coming{People: pupils.Users})
 		return err
 	})
 	if err != nil {
@@ -57,10 +59,10 @@ func IssueLinks(ctx context.Context, c *access.Caller, random io.Reader, users [
 }
 
 // WithoutLink returns the ids of the pupils in some groups who have no link.
-func WithoutLink(tx *store.ReadTx, groups ...Coming) (ids []uint64, err error) {
+func WithoutLink(tx structure.Reader, groups ...Coming) (ids []uint64, err error) {
 	for _, g := range groups {
 		for _, u := range g.Pupils() {
-			has, err := HasLink(tx, u.ID)
+			has, err := HasLink(unchecked.Tx(tx), u.ID)
 			if err != nil {
 				return nil, err
 			}

@@ -8,6 +8,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -33,13 +35,13 @@ const (
 var roleOf = map[store.Part]string{store.Member: MemberRole, store.Responsible: TeacherRole}
 
 // Memberships returns the past, present and planned memberships of a user, the latest first.
-func Memberships(tx *store.ReadTx, user uint64) (all []Membership, err error) {
+func Memberships(tx structure.Reader, user uint64) (all []Membership, err error) {
 	stored, err := tx.MembershipsOf(user)
 	if err != nil {
 		return nil, err
 	}
 	// dated is false until the cluster has stored its first day. All memberships then count as current.
-	today, dated := tx.Day()
+	today, dated := unchecked.Tx(tx).Day()
 	for _, m := range stored {
 		g, err := tx.AnyGroup(m.Group)
 		if err != nil {
@@ -61,7 +63,7 @@ func Memberships(tx *store.ReadTx, user uint64) (all []Membership, err error) {
 // ReadGroupOn returns a group with its members and teachers on a day. It omits a member if the caller may not see that
 // member's attendance on that day.
 func ReadGroupOn(s *access.Scope, g attendance.Group, day attendance.Day) (Group, error) {
-	users, err := s.PeopleDuring(g.ID, day.Only())
+	users, err := unchecked.Tx(s).PeopleDuring(g.ID, day.Only())
 	if err != nil {
 		return Group{}, err
 	}

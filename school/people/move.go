@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -52,14 +53,14 @@ func (m Move) plan(s *access.Scope) (will Moved, err error) {
 	if will.Class, will.On, err = m.check(s); err != nil {
 		return will, err
 	}
-	picked, err := PickPupils(s.ReadTx, m.Users)
+	picked, err := PickPupils(s, m.Users)
 	if err != nil {
 		return will, err
 	}
 
 	will.Skipped = picked.Skipped
 	for _, u := range picked.Users {
-		stays, err := staysOf(s.ReadTx, u.ID)
+		stays, err := staysOf(unchecked.Tx(s), u.ID)
 		if err != nil {
 			return will, err
 		}
@@ -98,7 +99,11 @@ type Classed struct {
 
 // InOtherClasses returns each of the users who is in a class other than the given class on a day or later, with the
 // names of those classes.
-func InOtherClasses(tx *store.ReadTx, users []uint64, class uint64, day attendance.Day) (all []Classed, _ error) {
+func InOtherClasses(s *access.Scope, users []uint64, class uint64, day attendance.Day) (all []Classed, _ error) {
+	if err := s.NeedEveryone(); err != nil {
+		return nil, err
+	}
+	tx := unchecked.Tx(s)
 	for _, id := range users {
 		stays, err := staysOf(tx, id)
 		if err != nil {
@@ -206,7 +211,7 @@ func MoveToClass(
 	ctx context.Context, c *access.Caller, key string, user, class uint64, on attendance.Day,
 ) (cancelled Plans, err error) {
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		stays, err := staysOf(s.ReadTx, user)
+		stays, err := staysOf(unchecked.Tx(s), user)
 		if err != nil {
 			return err
 		}

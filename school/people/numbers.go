@@ -7,8 +7,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/store"
 )
 
 // This file interprets the identity numbers of pupils and staff that people type into forms and files. A spreadsheet
@@ -48,13 +49,16 @@ func NumberStem(value string) string {
 
 // CheckNewcomer returns a problem if a new user is already stored with the same name and another spelling of the same
 // number. The state machine rejects only an identical number. The caller must see everyone.
-func CheckNewcomer(tx *store.ReadTx, b attendance.PutUser) error {
+func CheckNewcomer(s *access.Scope, b attendance.PutUser) error {
+	if err := s.NeedEveryone(); err != nil {
+		return err
+	}
 	if len(b.Identifiers) == 0 {
 		return nil
 	}
 
 	name := names.Key(b.Name)
-	for u, err := range tx.AllUsers() {
+	for u, err := range unchecked.Tx(s).AllUsers() {
 		if err != nil {
 			return err
 		}

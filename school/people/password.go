@@ -13,7 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/site/letterhead"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // PasswordChange sets a user's password.
@@ -53,7 +53,7 @@ func SetPassword(ctx context.Context, c *access.Caller, key string, user uint64,
 var npsnPattern = regexp.MustCompile(`[0-9]{7,}`)
 
 // OwnNames returns the names and numbers of a user and of the school, of which no password may be made.
-func OwnNames(tx *store.ReadTx, u attendance.User) (password.Names, error) {
+func OwnNames(tx structure.Reader, u attendance.User) (password.Names, error) {
 	l, err := letterhead.Get(tx)
 	if err != nil {
 		return nil, err

@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -34,15 +35,15 @@ const (
 	IsCaller  Skip = "self"     // administrators cannot apply the action to themselves
 )
 
-// PickActive returns those of the given users who are active. It checks no permissions.
-func PickActive(tx *store.ReadTx, users []uint64) (Picked, error) { return pick(tx, users, true) }
+// PickActive returns those of the given users who are active.
+func PickActive(s *access.Scope, users []uint64) (Picked, error) { return pick(s, users, true) }
 
 // PickPupils returns the active pupils among some users.
-func PickPupils(tx *store.ReadTx, users []uint64) (Picked, error) { return pick(tx, users, false) }
+func PickPupils(s *access.Scope, users []uint64) (Picked, error) { return pick(s, users, false) }
 
-func pick(tx *store.ReadTx, users []uint64, withStaff bool) (p Picked, _ error) {
+func pick(s *access.Scope, users []uint64, withStaff bool) (p Picked, _ error) {
 	for _, id := range users {
-		switch u, err := tx.User(id); {
+		switch u, err := s.User(id); {
 		case errors.Is(err, store.ErrNotFound):
 			p.Skipped = append(p.Skipped, Skipped{attendance.User{ID: id}, IsUnknown})
 		case err != nil:
@@ -68,8 +69,8 @@ func (p Picked) IDs() (ids []uint64) {
 
 // unlisted returns the active users among users who are not in listed, by name. They are returned as the people of a
 // list without a group.
-func unlisted(tx *store.ReadTx, users []uint64, listed map[uint64]bool) (c Coming, _ error) {
-	active, err := PickActive(tx, users)
+func unlisted(s *access.Scope, users []uint64, listed map[uint64]bool) (c Coming, _ error) {
+	active, err := PickActive(s, users)
 	if err != nil {
 		return c, err
 	}

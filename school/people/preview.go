@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 )
 
@@ -22,7 +23,7 @@ type ListChange interface {
 // Preview returns what a change would alter before today.
 func Preview(ctx context.Context, c *access.Caller, change ListChange) (impact classlist.Impact, err error) {
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		d, err := classlist.NewDraft(s.ReadTx, s.Today())
+		d, err := classlist.NewDraft(unchecked.Tx(s), s.Today())
 		if err != nil {
 			return err
 		}

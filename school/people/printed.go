@@ -6,8 +6,9 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/items"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // A printed card has a random code that hadir generates, and that a kiosk scans. An enrolled card is an existing chip
@@ -18,7 +19,7 @@ import (
 func IssueCards(ctx context.Context, c *access.Caller, random io.Reader, users []uint64) error {
 	var active Picked
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		active, err = PickActive(s.ReadTx, users)
+		active, err = PickActive(s, users)
 		return err
 	}); err != nil {
 		return err
@@ -41,8 +42,8 @@ func WithoutPrintedCard(groups ...Coming) (ids []uint64) {
 }
 
 // CountCards returns how many active users have a printed card, and how many an enrolled one.
-func CountCards(tx *store.ReadTx) (printed, enrolled int, err error) {
-	err = eachActive(tx, func(u attendance.User) {
+func CountCards(tx structure.Reader) (printed, enrolled int, err error) {
+	err = eachActive(unchecked.Tx(tx), func(u attendance.User) {
 		if u.PrintedCard != "" {
 			printed++
 		}
@@ -76,8 +77,8 @@ var barcodes = items.Plain[bool](attendance.BarcodesItem)
 
 // AdmitsBarcodes reports whether kiosks accept a barcode with a pupil's school number (NIS) or national number (NISN)
 // as a card.
-func AdmitsBarcodes(tx *store.ReadTx) (bool, error) {
-	admits, _, err := barcodes.Get(tx)
+func AdmitsBarcodes(tx structure.Reader) (bool, error) {
+	admits, _, err := barcodes.Get(unchecked.Tx(tx))
 	return admits, err
 }
 

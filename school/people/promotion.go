@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -39,13 +40,13 @@ func ReadYearChange(s *access.Scope) (YearChange, error) {
 	if err != nil {
 		return YearChange{}, err
 	}
-	all, err := s.Promotions()
+	all, err := unchecked.Tx(s).Promotions()
 	if err != nil {
 		return YearChange{}, err
 	}
 
 	for i := range classes {
-		if classes[i].Members, err = CountMembers(s.ReadTx, classes[i].ID, s.Today()); err != nil {
+		if classes[i].Members, err = CountMembers(s, classes[i].ID, s.Today()); err != nil {
 			return YearChange{}, err
 		}
 	}
@@ -56,7 +57,7 @@ func ReadYearChange(s *access.Scope) (YearChange, error) {
 		if p.On <= s.Today()-recentDays {
 			continue
 		}
-		if p.Users, err = stillPromoted(s.ReadTx, p); err != nil {
+		if p.Users, err = stillPromoted(unchecked.Tx(s), p); err != nil {
 			return YearChange{}, err
 		}
 		delete(change.Suggested, p.From)
@@ -213,7 +214,7 @@ func (p Promotions) readPlan(
 	ctx context.Context, c *access.Caller,
 ) (commands []attendance.Promote, stayed []uint64, err error) {
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		commands, stayed, err = p.plan(s.ReadTx)
+		commands, stayed, err = p.plan(unchecked.Tx(s))
 		return err
 	})
 	return commands, stayed, err
@@ -221,7 +222,7 @@ func (p Promotions) readPlan(
 
 // draft describes the promotions in d, so that CheckPast can check whether they would change past days.
 func (p Promotions) draft(s *access.Scope, d *classlist.Draft) error {
-	commands, _, err := p.plan(s.ReadTx)
+	commands, _, err := p.plan(unchecked.Tx(s))
 	if err != nil {
 		return err
 	}
@@ -382,7 +383,7 @@ func UndoPromotions(ctx context.Context, c *access.Caller, key string, classes [
 
 	targets := make(map[uint64]uint64)
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		all, err := s.Promotions()
+		all, err := unchecked.Tx(s).Promotions()
 		if err != nil {
 			return err
 		}

@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 )
 
@@ -17,7 +18,7 @@ func ReissueCard(
 		if err := s.NeedToReissue(pupil); err != nil {
 			return err
 		}
-		u, err := s.User(pupil)
+		u, err := unchecked.Tx(s).User(pupil)
 		if err != nil {
 			return err
 		}

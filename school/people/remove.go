@@ -10,7 +10,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -40,7 +42,7 @@ type Mistaken struct {
 func PickMistaken(s *access.Scope, users []uint64) (Mistaken, error) {
 	m := Mistaken{CheckIns: make(map[uint64]int)}
 	for _, id := range users {
-		switch u, err := s.User(id); {
+		switch u, err := unchecked.Tx(s).User(id); {
 		case errors.Is(err, store.ErrNotFound):
 			m.Skipped = append(m.Skipped, Skipped{attendance.User{ID: id}, IsUnknown})
 		case err != nil:
@@ -51,7 +53,7 @@ func PickMistaken(s *access.Scope, users []uint64) (Mistaken, error) {
 			m.Skipped = append(m.Skipped, Skipped{u, IsCaller})
 		default:
 			m.Users = append(m.Users, u)
-			if n := s.CountRecords(id); n > 0 {
+			if n := unchecked.Tx(s).CountRecords(id); n > 0 {
 				m.CheckIns[id] = n
 			}
 		}
@@ -90,10 +92,13 @@ func RemoveAll(
 
 // RemovedDuplicates returns the removed users who have the name, NIS, NISN or NIP of u. They may be further entries of
 // the same person, whose data stays when u is erased.
-func RemovedDuplicates(tx *store.ReadTx, u attendance.User) (all []attendance.User, _ error) {
+func RemovedDuplicates(s *access.Scope, u attendance.User) (all []attendance.User, _ error) {
+	if err := s.NeedEveryone(); err != nil {
+		return nil, err
+	}
 	u = u.WithoutPlaceholders()
 	same := func(a, b string) bool { return a != "" && a == b }
-	for other, err := range tx.UsersWithRemoved() {
+	for other, err := range unchecked.Tx(s).UsersWithRemoved() {
 		if err != nil {
 			return nil, err
 		}
@@ -106,4 +111,10 @@ func RemovedDuplicates(tx *store.ReadTx, u attendance.User) (all []attendance.Us
 		}
 	}
 	return all, nil
+}
+
+// LatestRemoval returns the id of the latest act that has removed a user, or 0.
+func LatestRemoval(state structure.Reader, u attendance.User) (uint64, error) {
+	act, err := unchecked.Tx(state).LatestActAbout(u.ID, attendance.RemovalAct)
+	return act.ID, err
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // MayResetPassword reports whether the caller may generate a user's password. An administrator may do so for every
@@ -24,7 +25,7 @@ func MayResetPassword(s *access.Scope, user uint64) (bool, error) {
 	if err := s.Need(user); err != nil {
 		return false, err
 	}
-	u, err := s.User(user)
+	u, err := unchecked.Tx(s).User(user)
 	if err != nil {
 		return false, err
 	}
@@ -67,13 +68,13 @@ func prepareReset(ctx context.Context, c *access.Caller, user uint64) (u attenda
 		if !may {
 			return s.NeedToReissue(user) // That permission is narrower, so this returns its refusal.
 		}
-		u, err = s.User(user)
+		u, err = unchecked.Tx(s).User(user)
 		// A user who already has a usable sign-in name needs no new one.
 		if err != nil || u.WithoutPlaceholders().SignInName() != "" {
 			return err
 		}
 
-		isTaken := func(login string) bool { return s.Taken(attendance.User{Login: login}) != 0 }
+		isTaken := func(login string) bool { return unchecked.Tx(s).Taken(attendance.User{Login: login}) != 0 }
 		naming.SetIdentifier(attendance.Identifier{Kind: attendance.Login, Value: freeLogin(u.Name, isTaken)})
 		return nil
 	})

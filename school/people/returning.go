@@ -10,8 +10,8 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/store"
 )
 
 // This file lets people who have left come back to the school.
@@ -97,19 +97,19 @@ type Returns struct {
 }
 
 // PickReturning returns the users among the given ids who have left, and can come back.
-func PickReturning(tx *store.ReadTx, users []uint64) (p Picked, _ error) {
-	active, err := PickActive(tx, users)
+func PickReturning(s *access.Scope, users []uint64) (p Picked, _ error) {
+	active, err := PickActive(s, users)
 	if err != nil {
 		return Picked{}, err
 	}
 	for _, u := range active.Users {
 		p.Skipped = append(p.Skipped, Skipped{u, IsActive})
 	}
-	for _, s := range active.Skipped {
-		if s.Why == HasLeft && !s.Erased && !s.Removed {
-			p.Users = append(p.Users, s.User)
+	for _, skipped := range active.Skipped {
+		if skipped.Why == HasLeft && !skipped.Erased && !skipped.Removed {
+			p.Users = append(p.Users, skipped.User)
 		} else {
-			p.Skipped = append(p.Skipped, Skipped{s.User, IsUnknown})
+			p.Skipped = append(p.Skipped, Skipped{skipped.User, IsUnknown})
 		}
 	}
 	return p, nil
@@ -117,7 +117,7 @@ func PickReturning(tx *store.ReadTx, users []uint64) (p Picked, _ error) {
 
 // plan returns who comes back, and the return of each.
 func (all Returns) plan(s *access.Scope) (Picked, map[uint64]Return, error) {
-	picked, err := PickReturning(s.ReadTx, all.Users)
+	picked, err := PickReturning(s, all.Users)
 	if err != nil {
 		return Picked{}, nil, err
 	}
@@ -172,11 +172,11 @@ func ReadmitAll(ctx context.Context, c *access.Caller, key string, all Returns) 
 // returns nil if a membership continues beyond today. It omits a deleted group, and a class that has been promoted
 // since, because that class now consists of other pupils.
 func FormerGroups(s *access.Scope, user uint64) (groups []attendance.Group, _ error) {
-	all, err := Memberships(s.ReadTx, user)
+	all, err := Memberships(s, user)
 	if err != nil {
 		return nil, err
 	}
-	promotions, err := s.Promotions()
+	promotions, err := unchecked.Tx(s).Promotions()
 	if err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/schooltest"
@@ -42,7 +43,7 @@ func TestReadmittedPupilRejoinsBothClasses(t *testing.T) {
 // countsOn reports whether a user gets an attendance code on a day.
 func (s pastSchool) countsOn(user uint64, day attendance.Day) bool {
 	counts, err := schooltest.Read(s.School, s.admin, func(scope *access.Scope) (bool, error) {
-		register, err := scope.Register(day.Only())
+		register, err := unchecked.Tx(scope).Register(day.Only())
 		if err != nil {
 			return false, err
 		}

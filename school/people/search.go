@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -161,7 +162,7 @@ func UsersByName(s *access.Scope, f UserFilter, after uint64, limit int) ([]atte
 		return nil, 0, err
 	}
 	f.text.byWords = true
-	return pageByName(s.ReadTx, after, limit, func(visit func(attendance.User)) error {
+	return pageByName(unchecked.Tx(s), after, limit, func(visit func(attendance.User)) error {
 		return eachUser(s, f, func(u attendance.User) {
 			if f.keeps(u) {
 				visit(u)
@@ -177,7 +178,11 @@ func ActiveTeachers(s *access.Scope) ([]attendance.User, error) {
 }
 
 // ByName returns a page of some users: active people first, and then by name.
-func ByName(tx *store.ReadTx, users []uint64, after uint64, limit int) ([]attendance.User, uint64, error) {
+func ByName(s *access.Scope, users []uint64, after uint64, limit int) ([]attendance.User, uint64, error) {
+	if err := s.NeedEveryone(); err != nil {
+		return nil, 0, err
+	}
+	tx := unchecked.Tx(s)
 	return pageByName(tx, after, limit, func(visit func(attendance.User)) error {
 		for _, id := range users {
 			u, err := tx.User(id)
@@ -267,7 +272,7 @@ func Search(s *access.Scope, text string, keep func(attendance.User) bool) (Foun
 	}); err != nil {
 		return Found{}, err
 	}
-	return best.read(s.ReadTx)
+	return best.read(unchecked.Tx(s))
 }
 
 // Match returns, for each text, the users to whom it may refer, with active users first. A text of the form #id matches
@@ -303,7 +308,7 @@ func Match(s *access.Scope, texts ...string) ([]Found, error) {
 	})
 	for i, c := range open {
 		if err == nil {
-			all[i], err = c.best().read(s.ReadTx)
+			all[i], err = c.best().read(unchecked.Tx(s))
 		}
 	}
 	return all, err
@@ -343,9 +348,9 @@ func mentioned(s *access.Scope, text string) (u attendance.User, byID bool, err 
 	number, marked := strings.CutPrefix(text, "#")
 	id, notNumber := strconv.ParseUint(number, 10, 63)
 	if byID = marked && notNumber == nil; byID {
-		u, err = s.User(id)
+		u, err = unchecked.Tx(s).User(id)
 	} else {
-		u, err = s.Holder(attendance.ParseLogin(text))
+		u, err = unchecked.Tx(s).Holder(attendance.ParseLogin(text))
 	}
 	if errors.Is(err, store.ErrNotFound) || (err == nil && !s.Sees(u.ID)) {
 		return attendance.User{}, byID, nil

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -51,7 +52,7 @@ func RecordShown(
 		if err != nil {
 			return err
 		}
-		_, isRecorded, err = s.Answered(command)
+		_, isRecorded, err = unchecked.Tx(s).Answered(command)
 		return err
 	})
 	if err != nil || isRecorded {
@@ -80,7 +81,7 @@ func ReadHolders(s *access.Scope, kind attendance.PrintedSecret, group uint64) (
 	list := lists[0]
 	list.People = nil
 	for _, u := range lists[0].People {
-		has, err := hasSecret(s.ReadTx, kind, u)
+		has, err := hasSecret(unchecked.Tx(s), kind, u)
 		if err != nil {
 			return Coming{}, err
 		}
@@ -136,7 +137,7 @@ func ClassesKnownTo(s *access.Scope, u attendance.User) ([]attendance.Group, err
 	if err != nil || u.Role == attendance.Admin {
 		return classes, err
 	}
-	stays, err := Memberships(s.ReadTx, u.ID)
+	stays, err := Memberships(s, u.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -146,7 +147,7 @@ func ClassesKnownTo(s *access.Scope, u attendance.User) ([]attendance.Group, err
 		if stay.As != TeacherRole || stay.Kind != attendance.Class || stay.Since > s.Today() {
 			continue
 		}
-		pupils, err := s.MembersDuring(stay.ID, stay.DayRange)
+		pupils, err := unchecked.Tx(s).MembersDuring(stay.ID, stay.DayRange)
 		if err != nil {
 			return nil, err
 		}

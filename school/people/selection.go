@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -50,7 +51,7 @@ func (sel Selection) Read(s *access.Scope) ([]Coming, error) {
 		return lists, nil
 	}
 
-	others, err := unlisted(s.ReadTx, sel.Picked, listed)
+	others, err := unlisted(s, sel.Picked, listed)
 	return append(lists, others), err
 }
 
@@ -81,22 +82,22 @@ func (sel Selection) list(s *access.Scope, g attendance.Group) (Coming, error) {
 	case sel.User != 0:
 		return sel.single(s, g)
 	case s.Viewer.Role == attendance.Admin && sel.Group != 0 && sel.Keeps != nil:
-		return withPresent(s.ReadTx, g, today)
+		return withPresent(s, g, today)
 	case s.Viewer.Role == attendance.Admin:
-		return ReadComing(s.ReadTx, g, today)
+		return ReadComing(s, g, today)
 	}
 
-	members, err := ActiveMembers(s.ReadTx, g.ID)
+	members, err := ActiveMembers(s, g.ID)
 	return Coming{Group: g, Since: today, First: today, People: members}, err
 }
 
 // withPresent returns the coming people of a group, and also the present members who will leave it.
-func withPresent(tx *store.ReadTx, g attendance.Group, today attendance.Day) (Coming, error) {
-	list, err := ReadComing(tx, g, today)
+func withPresent(s *access.Scope, g attendance.Group, today attendance.Day) (Coming, error) {
+	list, err := ReadComing(s, g, today)
 	if err != nil {
 		return Coming{}, err
 	}
-	present, err := ActiveMembers(tx, g.ID)
+	present, err := ActiveMembers(s, g.ID)
 	if err != nil {
 		return Coming{}, err
 	}
@@ -112,7 +113,7 @@ func withPresent(tx *store.ReadTx, g attendance.Group, today attendance.Day) (Co
 
 // single returns a list with only sel.User, or store.ErrNotFound. Only an administrator gets a planned member.
 func (sel Selection) single(s *access.Scope, g attendance.Group) (Coming, error) {
-	u, err := s.User(sel.User)
+	u, err := unchecked.Tx(s).User(sel.User)
 	if err != nil {
 		return Coming{}, err
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -60,7 +61,9 @@ func Strays(tx *store.ReadTx, since attendance.Day) (all []Stray, _ error) {
 }
 
 // RecentStrays returns the strays of the current transition to a new school year.
-func RecentStrays(s *access.Scope) ([]Stray, error) { return Strays(s.ReadTx, s.Today()-recentDays+1) }
+func RecentStrays(s *access.Scope) ([]Stray, error) {
+	return Strays(unchecked.Tx(s), s.Today()-recentDays+1)
+}
 
 // strayOf reports whether a user is a stray of the promotion p, and returns the details.
 func strayOf(tx *store.ReadTx, p attendance.Promotion, id uint64) (stray Stray, is bool, _ error) {
@@ -101,7 +104,7 @@ func (users Settlement) plan(s *access.Scope) ([]attendance.Body, error) {
 		return nil, err
 	}
 	all = slices.DeleteFunc(all, func(stray Stray) bool { return !slices.Contains(users, stray.ID) })
-	return settle(s.ReadTx, all)
+	return settle(unchecked.Tx(s), all)
 }
 
 // draft describes the repairs in d, so that CheckPast can check whether they would change past days.

@@ -7,12 +7,13 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // Teaching returns the active users with the role teacher, by name. others are the staff who have that role but do not
 // teach, such as a clerk.
 func Teaching(s *access.Scope) (teachers, others []attendance.User, _ error) {
-	for u, err := range s.Staff() {
+	for u, err := range unchecked.Tx(s).Staff() {
 		if err != nil {
 			return nil, nil, err
 		}

@@ -9,7 +9,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -23,17 +25,23 @@ const MaxTokenGroups = 100
 
 // Tokens returns, by id, up to limit tokens that follow the id after. next is the id after which the list continues, or
 // 0.
-func Tokens(tx *store.ReadTx, after uint64, limit int) (page []attendance.Token, next uint64, err error) {
+func Tokens(s *access.Scope, after uint64, limit int) (page []attendance.Token, next uint64, err error) {
+	if err := s.NeedEveryone(); err != nil {
+		return nil, 0, err
+	}
 	return filtered(
-		func(after uint64) ([]attendance.Token, error) { return tx.Tokens(after, store.MaxPage) },
+		func(after uint64) ([]attendance.Token, error) { return unchecked.Tx(s).Tokens(after, store.MaxPage) },
 		func(attendance.Token) bool { return true },
 		func(t attendance.Token) uint64 { return t.ID }, after, limit, false)
 }
 
 // ActiveTokens returns the tokens that are not revoked, by id.
-func ActiveTokens(tx *store.ReadTx) (active []attendance.Token, _ error) {
+func ActiveTokens(s *access.Scope) (active []attendance.Token, _ error) {
+	if err := s.NeedEveryone(); err != nil {
+		return nil, err
+	}
 	for after := uint64(0); ; {
-		page, err := tx.Tokens(after, store.MaxPage)
+		page, err := unchecked.Tx(s).Tokens(after, store.MaxPage)
 		if err != nil || len(page) == 0 {
 			return active, err
 		}
@@ -191,7 +199,7 @@ func (p *People) CreateToken(ctx context.Context, c *access.Caller, key string, 
 // change.
 func RevokeToken(ctx context.Context, c *access.Caller, key string, id uint64) error {
 	err := c.Find(ctx, func(s *access.Scope) error {
-		_, err := s.Token(id)
+		_, err := unchecked.Tx(s).Token(id)
 		return err
 	})
 	if err != nil {
@@ -199,4 +207,13 @@ func RevokeToken(ctx context.Context, c *access.Caller, key string, id uint64) e
 	}
 	_, err = c.Change(ctx, key, attendance.RevokeToken{TokenID: id})
 	return err
+}
+
+// DeviceName returns the name of a device's token, or "" if there is no such token.
+func DeviceName(state structure.Reader, id uint64) (string, error) {
+	token, err := unchecked.Tx(state).Token(id)
+	if errors.Is(err, store.ErrNotFound) {
+		return "", nil
+	}
+	return token.Name, err
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
@@ -28,7 +29,7 @@ func noteRequest(ctx context.Context, c *access.Caller, p Promotions) error {
 		if err != nil {
 			return err
 		}
-		marked, _, err := repeaters.Get(s.ReadTx)
+		marked, _, err := repeaters.Get(unchecked.Tx(s))
 		if err != nil {
 			return err
 		}
@@ -68,7 +69,7 @@ func forgetRequest(ctx context.Context, c *access.Caller) error {
 
 // readUnfinished returns the rest of the stored request, unless that request belongs to an earlier school year.
 func (change YearChange) readUnfinished(s *access.Scope) (Promotions, error) {
-	p, _, err := promotionRequest.Get(s.ReadTx)
+	p, _, err := promotionRequest.Get(unchecked.Tx(s))
 	if err != nil || p.On <= s.Today()-recentDays {
 		return Promotions{}, err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"iter"
 	"slices"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -130,24 +132,24 @@ func userPage(s *access.Scope, f UserFilter, after uint64) ([]attendance.User, e
 	var ids []uint64
 	switch group := f.Group; {
 	case group != 0:
-		members := s.People(group, store.Member, after, store.MaxPage)
-		ids = attendance.Union(members, s.People(group, store.Responsible, after, store.MaxPage))
+		members := unchecked.Tx(s).People(group, store.Member, after, store.MaxPage)
+		ids = attendance.Union(members, unchecked.Tx(s).People(group, store.Responsible, after, store.MaxPage))
 		ids = ids[:min(len(ids), store.MaxPage)]
 	case s.Everyone() && f.Identifier.Kind != 0:
-		u, err := s.Holder(f.Identifier)
+		u, err := unchecked.Tx(s).Holder(f.Identifier)
 		if errors.Is(err, store.ErrNotFound) || (err == nil && u.ID <= after) {
 			return nil, nil
 		}
 		return []attendance.User{u}, err
 	case s.Everyone():
-		return s.Users(after, store.MaxPage)
+		return unchecked.Tx(s).Users(after, store.MaxPage)
 	default:
 		ids = s.Visible(after, store.MaxPage)
 	}
 	users := make([]attendance.User, len(ids))
 	for i, id := range ids {
 		var err error
-		if users[i], err = s.User(id); err != nil {
+		if users[i], err = unchecked.Tx(s).User(id); err != nil {
 			return nil, err
 		}
 	}
@@ -236,7 +238,7 @@ func ChangeUser(ctx context.Context, c *access.Caller, key string, b attendance.
 
 	if slices.ContainsFunc(b.Identifiers, attendance.Identifier.IsMasked) {
 		_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-			u, err = s.User(b.UserID)
+			u, err = unchecked.Tx(s).User(b.UserID)
 			return err
 		})
 		if err != nil {
@@ -288,4 +290,12 @@ func actOnUser(ctx context.Context, c *access.Caller, key string, id uint64, bod
 	}
 	_, err := c.Change(ctx, key, body)
 	return err
+}
+
+// All returns all users by id. It yields only a problem unless the caller sees everyone.
+func All(s *access.Scope) iter.Seq2[attendance.User, error] {
+	if err := s.NeedEveryone(); err != nil {
+		return func(yield func(attendance.User, error) bool) { yield(attendance.User{}, err) }
+	}
+	return unchecked.Tx(s).AllUsers()
 }

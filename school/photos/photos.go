@@ -9,8 +9,10 @@ import (
 	"github.com/hadir-school/hadir/fsm"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -56,7 +58,7 @@ func AreFull(tx *store.ReadTx) (bool, error) {
 // Of returns the letter of a note that the caller may see. s must be the scope of the request, and not one that
 // [access.Scope.ToView] has widened with further permissions, such as those of the front desk.
 func Of(s *access.Scope, note attendance.Fact) (Letter, error) {
-	p, errPhoto := s.Photo(note.ID)
+	p, errPhoto := unchecked.Tx(s).Photo(note.ID)
 	may, errPermissions := permissionsTo(s, note)
 	if err := errors.Join(errPhoto, errPermissions); err != nil {
 		return Letter{}, err
@@ -75,11 +77,11 @@ func Of(s *access.Scope, note attendance.Fact) (Letter, error) {
 		// always remove it.
 		l.MayRemove = isSender && l.Note.State == attendance.Requested || may.openAny && may.add
 	default:
-		isLate, err := fsm.IsLateForPhoto(s.ReadTx, note, s.Today())
+		isLate, err := fsm.IsLateForPhoto(unchecked.Tx(s), note, s.Today())
 		if err != nil {
 			return Letter{}, err
 		}
-		l.MayAdd = may.add && !isLate && takesPhoto(l.Note) && AreOffered(s.ReadTx)
+		l.MayAdd = may.add && !isLate && takesPhoto(l.Note) && AreOffered(unchecked.Tx(s))
 	}
 	return l, nil
 }
@@ -93,15 +95,15 @@ func MayAddFor(s *access.Scope, user uint64) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return may.add && AreOffered(s.ReadTx), nil
+	return may.add && AreOffered(unchecked.Tx(s)), nil
 }
 
 // NoteFor returns the id of the note that the caller has just entered, so that a photo can follow. It looks for the
 // newest stored note with the same person, days and code as entered. It returns 0 if there is no such note, or if the
 // caller may not add a photo to it.
 func NoteFor(s *access.Scope, entered attendance.Note) (uint64, error) {
-	all, err := s.FactsAbout(entered.UserID, entered.Days())
-	if err != nil || !AreOffered(s.ReadTx) {
+	all, err := unchecked.Tx(s).FactsAbout(entered.UserID, entered.Days())
+	if err != nil || !AreOffered(unchecked.Tx(s)) {
 		return 0, err
 	}
 	var newest attendance.Fact
@@ -128,7 +130,7 @@ func isGuardian(s *access.Scope) bool { return s.Principal().Kind == attendance.
 
 // Find returns the letter of the note with an id. It refuses a caller who may neither see the note nor open its photo.
 func Find(s *access.Scope, id uint64) (Letter, error) {
-	note, err := s.Fact(attendance.NoteFact, id)
+	note, err := unchecked.Tx(s).Fact(attendance.NoteFact, id)
 	if err != nil {
 		return Letter{}, err
 	}
@@ -164,7 +166,7 @@ func Open(s *access.Scope, id uint64) ([]byte, error) {
 	if err := l.checkStored(l.MayOpen); err != nil {
 		return nil, err
 	}
-	return s.PhotoImage(id)
+	return unchecked.Tx(s).PhotoImage(id)
 }
 
 // checkStored returns an error unless the note has a photo, and the caller has the permission for an action on it.
@@ -202,17 +204,17 @@ func Remove(ctx context.Context, c *access.Caller, key string, id uint64) error 
 // isUsed reports whether the cluster has already decided a command from the caller with this idempotency key. Another
 // command with that key changes nothing, so a retry may skip the checks that the first attempt has passed.
 func isUsed(s *access.Scope, key string) (bool, error) {
-	_, isKnown, err := s.Key(s.Principal(), key)
+	_, isKnown, err := unchecked.Tx(s).Key(s.Principal(), key)
 	return isKnown, err
 }
 
 // CheckAdd returns the reason why the caller cannot add a photo of the largest size to a note, or nil.
 func CheckAdd(s *access.Scope, id uint64) error {
-	note, err := s.Fact(attendance.NoteFact, id)
+	note, err := unchecked.Tx(s).Fact(attendance.NoteFact, id)
 	if err != nil {
 		return err
 	}
-	p, errPhoto := s.Photo(id)
+	p, errPhoto := unchecked.Tx(s).Photo(id)
 	may, errPermissions := permissionsTo(s, note)
 	if err := errors.Join(errPhoto, errPermissions); err != nil {
 		return err
@@ -227,12 +229,12 @@ func CheckAdd(s *access.Scope, id uint64) error {
 		return errPrivate
 	case !takesPhoto(n):
 		return errNoLeave
-	case !AreOffered(s.ReadTx):
+	case !AreOffered(unchecked.Tx(s)):
 		return errOff
 	case p.IsExpired(s.Today()):
 		return refusal(attendance.PhotoTooLate)
 	}
-	reason, err := fsm.CheckPhoto(s.ReadTx, note, s.Principal(), attendance.MaxPhotoBytes, s.Today())
+	reason, err := fsm.CheckPhoto(unchecked.Tx(s), note, s.Principal(), attendance.MaxPhotoBytes, s.Today())
 	if err != nil || reason == attendance.NoReason {
 		return err
 	}
@@ -261,7 +263,7 @@ type permissions struct {
 func permissionsTo(s *access.Scope, note attendance.Fact) (permissions, error) {
 	s.MarkChecked()
 	n, _ := note.Content.(attendance.Note)
-	person, err := s.User(n.UserID)
+	person, err := unchecked.Tx(s).User(n.UserID)
 	if err != nil || person.Erased {
 		return permissions{}, err
 	}
@@ -294,4 +296,10 @@ func permissionsTo(s *access.Scope, note attendance.Fact) (permissions, error) {
 		return permissions{}, err
 	}
 	return permissions{openAny: facts.Sees(s, note), openOwn: true, add: err == nil}, nil
+}
+
+// WasSent reports whether a photo was ever stored with a note.
+func WasSent(state structure.Reader, note attendance.Fact) (bool, error) {
+	p, err := unchecked.Tx(state).Photo(note.ID)
+	return p.State != 0, err
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/internal/picture"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 )
 
@@ -141,7 +142,7 @@ func admit(s *access.Scope, key string, note uint64) (admission, error) {
 	if isRetry, err := isUsed(s, key); err != nil || isRetry {
 		return admission{isRetry: true}, err
 	}
-	p, err := s.Photo(note)
+	p, err := unchecked.Tx(s).Photo(note)
 	if err != nil {
 		return admission{}, err
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -16,7 +17,7 @@ type classStay struct {
 }
 
 // ReadClasses returns the classes of a user, including the deleted classes.
-func ReadClasses(tx *store.ReadTx, user uint64) (classes Classes, _ error) {
+func ReadClasses(tx structure.Reader, user uint64) (classes Classes, _ error) {
 	all, err := tx.MembershipsOf(user)
 	if err != nil {
 		return nil, err

@@ -2,14 +2,16 @@ package register
 
 import (
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // NoteCountsFrom detects a note (a sick report or other leave) that begins before its user's attendance is counted, so
 // that its first days have no effect. For such a note, it returns the first counted day. It returns
 // attendance.Undecided while the school has not chosen its first counted day, and 0 for any other note. For example, if
 // a pupil joins the school on 12 July, a sick note for 10 to 14 July returns 12 July.
-func NoteCountsFrom(tx *store.ReadTx, n attendance.Note) (attendance.Day, error) {
+func NoteCountsFrom(state structure.Reader, n attendance.Note) (attendance.Day, error) {
+	tx := unchecked.Tx(state)
 	if n.State != attendance.Requested && n.State != attendance.Approved {
 		return 0, nil
 	}

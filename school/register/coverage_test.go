@@ -36,7 +36,7 @@ func TestNoteBeforeTheFirstCountedDayNamesThatDay(t *testing.T) {
 		dates := attendance.Dates{First: tt.first, Last: tt.last}
 		note := attendance.Note{UserID: tt.user, State: tt.state, Dates: dates}
 		got, err := schooltest.Read(s, admin, func(scope *access.Scope) (attendance.Day, error) {
-			return register.NoteCountsFrom(scope.ReadTx, note)
+			return register.NoteCountsFrom(scope, note)
 		})
 		if err != nil || got != tt.want {
 			t.Errorf("%s: %v, %v; want %v", name, got, err, tt.want)

@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/register/today"
 	"github.com/hadir-school/hadir/store"
 )
@@ -37,7 +38,7 @@ func (d *Day) Read(ctx context.Context, c *access.Caller, how cluster.Read, f fu
 	for {
 		complete := false
 		fresh, err := c.Read(ctx, how, func(s *access.Scope) error {
-			totals, ok, err := d.Step(s.ReadTx)
+			totals, ok, err := d.Step(unchecked.Tx(s))
 			if err != nil || !ok {
 				return err
 			}

@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // This file serves the API's list of attendance codes, with one item for each person and day. A person's running
@@ -62,11 +63,11 @@ func (d Days) Page(s *access.Scope) (page []EvaluatedDay, next uint64, err error
 	}
 	// register reads the input of each person's attendance codes. turnouts computes the codes, and distinguishes an
 	// absence from a day on which attendance was not taken.
-	register, err := s.Register(d.Days())
+	register, err := unchecked.Tx(s).Register(d.Days())
 	if err != nil {
 		return nil, 0, err
 	}
-	nights, turnouts := newAttendees(s, s.Now()), s.Turnouts(d.Days(), d.AsOf)
+	nights, turnouts := newAttendees(s, s.Now()), unchecked.Tx(s).Turnouts(d.Days(), d.AsOf)
 	for i, id := range people {
 		if i == maxDays {
 			return page, id * attendance.MaxDates, nil
@@ -124,11 +125,11 @@ func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 
 	switch {
 	case d.GroupID != 0:
-		_, err := s.GroupDuring(d.GroupID, d.Days())
+		_, err := unchecked.Tx(s).GroupDuring(d.GroupID, d.Days())
 		if err := cmp.Or(s.NeedGroupDuring(d.GroupID, d.Days()), err); err != nil {
 			return nil, err
 		}
-		all, err := s.MembersDuring(d.GroupID, days)
+		all, err := unchecked.Tx(s).MembersDuring(d.GroupID, days)
 		if err != nil {
 			return nil, err
 		}
@@ -147,12 +148,12 @@ func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 	}
 
 	// The caller sees all members of all groups.
-	groups, err := s.GroupsDuring(days)
+	groups, err := unchecked.Tx(s).GroupsDuring(days)
 	if err != nil {
 		return nil, err
 	}
 	for _, g := range groups {
-		members, err := s.MembersDuring(g.ID, days)
+		members, err := unchecked.Tx(s).MembersDuring(g.ID, days)
 		if err != nil {
 			return nil, err
 		}

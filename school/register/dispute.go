@@ -6,6 +6,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -59,7 +61,7 @@ func oppositeMarks(s *access.Scope, marks attendance.Observations, isThere bool)
 
 // isByCaller reports whether the caller has stored an observation. It is false if the event has been pruned.
 func isByCaller(s *access.Scope, o attendance.Observed) (bool, error) {
-	e, err := s.Event(o.Seq)
+	e, err := unchecked.Tx(s).Event(o.Seq)
 	if errors.Is(err, store.ErrNotFound) {
 		return false, nil
 	}
@@ -79,7 +81,7 @@ func hasChosenMark(marks attendance.Observations) bool {
 }
 
 // DisputedAnswers returns the two answers of a row for which IsDisputed is set, the earlier one first.
-func (s Row) DisputedAnswers(tx *store.ReadTx) ([]Source, error) {
+func (s Row) DisputedAnswers(tx structure.Reader) ([]Source, error) {
 	d, _ := s.person.Facts.Dispute(s.Session, s.Mark)
 	seen := Answer(d.Tick.Saw.String())
 	tick, err := ReadSource(tx, attendance.Fact{Seq: d.Tick.Seq, Content: d.Tick.Observation}, seen)

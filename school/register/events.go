@@ -6,7 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // maxEvents bounds how many events one request reads.
@@ -67,8 +67,11 @@ func UserOf(e attendance.Event) uint64 {
 
 // Page returns a page and the seq from which the next one continues, or 0. It may be short
 // or empty and still have a next one.
-func (q Events) Page(tx *store.ReadTx) (page []attendance.Event, next uint64, err error) {
-	m := tx.Meta()
+func (q Events) Page(s *access.Scope) (page []attendance.Event, next uint64, err error) {
+	if err := s.NeedEveryone(); err != nil {
+		return nil, 0, err
+	}
+	m := s.Meta()
 	step, at := uint64(1), max(q.After+1, m.FirstSeq)
 	if q.Before != 0 {
 		step, at = ^uint64(0), min(q.Before-1, m.Seq) // Adding this step wraps around, and so subtracts 1.
@@ -78,7 +81,7 @@ func (q Events) Page(tx *store.ReadTx) (page []attendance.Event, next uint64, er
 			return page, at - step, nil
 		}
 		read++
-		e, err := tx.Event(at)
+		e, err := unchecked.Tx(s).Event(at)
 		if err != nil {
 			return nil, 0, err
 		}

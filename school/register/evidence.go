@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -43,19 +44,19 @@ func (x *Suspects) Doubtful(s *access.Scope) (d Doubts, err error) {
 		return d, err
 	}
 	today := s.Today()
-	hours, errHours := s.Register(today.Only().Widen(1))
+	hours, errHours := unchecked.Tx(s).Register(today.Only().Widen(1))
 	suspects, err := x.visible(s, start)
 	if err := cmp.Or(errHours, err); err != nil {
 		return d, err
 	}
 
 	for _, seq := range suspects {
-		e, err := s.Event(seq)
+		e, err := unchecked.Tx(s).Event(seq)
 		if err != nil {
 			return d, err
 		}
 		// Skip a check-in of a future day, and one that a time correction has replaced with another event.
-		if tap, _ := e.Detail.(attendance.Tap); tap.Day > today || s.WasShifted(e) {
+		if tap, _ := e.Detail.(attendance.Tap); tap.Day > today || unchecked.Tx(s).WasShifted(e) {
 			continue
 		}
 		row := RowOf(e)

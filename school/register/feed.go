@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -47,7 +48,7 @@ func (x *Feed) read(s *access.Scope, f func()) error {
 
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if err := x.events.follow(s.ReadTx, start, x.reset, x.add); err != nil {
+	if err := x.events.follow(unchecked.Tx(s), start, x.reset, x.add); err != nil {
 		return err
 	}
 	f()
@@ -128,7 +129,7 @@ func (x *Feed) Positions(s *access.Scope, limit int) ([]Position, error) {
 
 	var positions []Position
 	for _, seq := range seqs[max(0, len(seqs)-limit):] {
-		e, err := s.Event(seq)
+		e, err := unchecked.Tx(s).Event(seq)
 		if err != nil {
 			return nil, err
 		}
@@ -190,11 +191,11 @@ func (x *Feed) duplicatesOf(s *access.Scope, l List) (found []feedEntry, err err
 	// Drop the duplicates that another event has replaced, and those that are only a record's earlier receipt.
 	kept := found[:0]
 	for _, e := range found {
-		isSame, err := s.IsCopyOfRecord(e.copyOf, e.winner)
+		isSame, err := unchecked.Tx(s).IsCopyOfRecord(e.copyOf, e.winner)
 		if err != nil {
 			return nil, err
 		}
-		if _, isReplaced := s.ResolvedBy(e.seq); !isReplaced && !isSame {
+		if _, isReplaced := unchecked.Tx(s).ResolvedBy(e.seq); !isReplaced && !isSame {
 			kept = append(kept, e)
 		}
 	}
@@ -243,7 +244,7 @@ func (x *Feed) Page(s *access.Scope, l List) ([]Attempt, store.Cursor, error) {
 	// Merge the duplicates into the page of records, newest first.
 	page := Attempts(records)
 	for _, d := range duplicates {
-		e, err := s.Event(d.seq)
+		e, err := unchecked.Tx(s).Event(d.seq)
 		if err != nil {
 			return nil, store.Cursor{}, err
 		}
@@ -262,7 +263,7 @@ func (x *Feed) Page(s *access.Scope, l List) ([]Attempt, store.Cursor, error) {
 
 	// The duplicates have overfilled the page, so the next page begins earlier in the list.
 	page = page[:l.Limit]
-	next, err = l.cursorAt(s.ReadTx, page[l.Limit-1].Record)
+	next, err = l.cursorAt(unchecked.Tx(s), page[l.Limit-1].Record)
 	if err != nil {
 		return nil, store.Cursor{}, err
 	}

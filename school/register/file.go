@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/store"
 )
@@ -108,7 +109,7 @@ func (f *File) WritePage() error {
 
 // readPerson returns what the file of some days shows about a user.
 func (f *File) readPerson(s *access.Scope, user uint64, days attendance.DayRange) (*namedPerson, error) {
-	u, err := s.User(user)
+	u, err := unchecked.Tx(s).User(user)
 	if errors.Is(err, store.ErrNotFound) {
 		return new(namedPerson), nil
 	}
@@ -127,7 +128,7 @@ func (f *File) readPerson(s *access.Scope, user uint64, days attendance.DayRange
 	if visible.Overlaps(days) {
 		p.nis = u.NIS
 	}
-	p.classes, err = ReadClasses(s.ReadTx, user)
+	p.classes, err = ReadClasses(s, user)
 	return p, err
 }
 

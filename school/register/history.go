@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -37,9 +39,12 @@ type Stamp struct {
 }
 
 // ReadHistory returns the entries of a person's day in the order of time. f is the person's data for that day; see
-// [ReadPerson]. It checks no permissions, and the facts contain their private reasons.
-func ReadHistory(tx *store.ReadTx, u attendance.User, f attendance.EvalInput, day attendance.Day) ([]Entry, error) {
-	h := history{tx: tx, user: u, facts: f, day: day}
+// [ReadPerson]. The facts contain their private reasons.
+func ReadHistory(s *access.Scope, u attendance.User, f attendance.EvalInput, day attendance.Day) ([]Entry, error) {
+	if err := s.NeedWithinReach(u.ID); err != nil {
+		return nil, err
+	}
+	h := history{tx: unchecked.Tx(s), user: u, facts: f, day: day}
 	if err := cmp.Or(h.addCheckIns(), h.addObservations(), h.addEntered(), h.addEnded()); err != nil {
 		return nil, err
 	}

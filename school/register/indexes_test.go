@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/register/today"
 	"github.com/hadir-school/hadir/school/register/untaken"
@@ -118,7 +119,7 @@ func (x *indexes) shift() {
 	x.Do(attendance.SetClock{Clock: x.Now()})
 	x.view(func(scope *access.Scope) {
 		x.check(scope)
-		for _, err := range scope.Shifted(s) {
+		for _, err := range unchecked.Tx(scope).Shifted(s) {
 			x.Must(err)
 			x.seen["shifted event"]++
 		}
@@ -142,7 +143,7 @@ func (x *indexes) readOlderState() {
 		x.totals(&x.counter, older)
 		x.recent(&x.untaken, older)
 		days := attendance.DayRange{Since: x.Today() - 20, Until: x.Today()}
-		_, err = x.past.Read(older.ReadTx, []uint64{2, 3, 4, 5}, days, x.Now())
+		_, err = x.past.Read(unchecked.Tx(older), []uint64{2, 3, 4, 5}, days, x.Now())
 		x.Must(err)
 	})
 }
@@ -218,7 +219,7 @@ func (x *indexes) recent(index *untaken.Index, s *access.Scope) (all []untaken.S
 }
 
 func (x *indexes) totals(c *today.Counter, s *access.Scope) today.Totals {
-	totals, done, err := c.Step(s.ReadTx, s.Now())
+	totals, done, err := c.Step(unchecked.Tx(s), s.Now())
 	x.Must(err)
 	if !done {
 		x.T.Fatal("a small school is not counted in one step")

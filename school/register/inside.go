@@ -2,7 +2,8 @@ package register
 
 import (
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // This file determines who is at school at this moment, regardless of attendance codes. For example, a pupil who
@@ -16,8 +17,12 @@ import (
 // whose group is archived. A user who was deactivated over three days ago is included only if something since then
 // refers to the user: an attendance record, a queued check-in, or a stored fact such as a sick note.
 func OnNoRoll(
-	tx *store.ReadTx, rolls []Roll, today attendance.Day, queued map[uint64]attendance.Sighting,
+	s *access.Scope, rolls []Roll, today attendance.Day, queued map[uint64]attendance.Sighting,
 ) (users []uint64, _ error) {
+	if err := s.NeedEveryoneToday(); err != nil {
+		return nil, err
+	}
+	tx := unchecked.Tx(s)
 	onRoll := make([]bool, tx.Meta().NextUser)
 	for _, roll := range rolls {
 		for i := range roll.Members {

@@ -31,7 +31,7 @@ func TestGraduateIsReadForTheEvacuationOnlyAfterASign(t *testing.T) {
 
 	x.view(func(s *access.Scope) {
 		onRoll := []Roll{{Members: []Member{{ID: 1}, {ID: 7}, {ID: 8}, {ID: teacher}}}}
-		got, err := OnNoRoll(s.ReadTx, onRoll, x.Today(), map[uint64]attendance.Sighting{queued: {}})
+		got, err := OnNoRoll(s, onRoll, x.Today(), map[uint64]attendance.Sighting{queued: {}})
 		if want := []uint64{reviewed, corrected, queued, lately, 9}; err != nil || !slices.Equal(got, want) {
 			t.Errorf("got %v, want %v: %v", got, want, err)
 		}

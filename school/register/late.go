@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // A roll call that was saved offline waits on the teacher's phone, so later roll calls, lessons and check-ins may reach
@@ -101,7 +102,7 @@ func (r RollCall) rewind(s *access.Scope, row Row, to attendance.Millis) (Row, e
 		return row, nil
 	}
 
-	then, later, err := s.Rewind(p.Facts, p.now)
+	then, later, err := unchecked.Tx(s).Rewind(p.Facts, p.now)
 	if err != nil {
 		return Row{}, err
 	}
@@ -128,7 +129,7 @@ func (r RollCall) withShownEvidence(s *access.Scope, row Row) (_ Row, err error)
 	p.Facts.Observations = slices.DeleteFunc(slices.Clone(p.Facts.Observations), func(o attendance.Observed) bool {
 		return shown == NoEvidence && !r.isOwn(o)
 	})
-	if p.Facts.Entered, err = s.WithoutLessonReports(p.Facts.Entered); err != nil {
+	if p.Facts.Entered, err = unchecked.Tx(s).WithoutLessonReports(p.Facts.Entered); err != nil {
 		return Row{}, err
 	}
 	return r.reread(s, row, p)

@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -54,7 +55,7 @@ func EnterLeave(
 		if err != nil {
 			return err
 		}
-		_, isRetry, err := s.Key(c.Principal(), key)
+		_, isRetry, err := unchecked.Tx(s).Key(c.Principal(), key)
 		if err != nil || isRetry || !facts.MayChange(s, nil, n) {
 			return err
 		}
@@ -78,14 +79,14 @@ func JoinOverDaysOff(s *access.Scope, n attendance.Note) (attendance.Note, error
 	if err := n.CheckDates(); err != nil {
 		return n, err
 	}
-	u, err := s.User(n.UserID)
+	u, err := unchecked.Tx(s).User(n.UserID)
 	if errors.Is(err, store.ErrNotFound) { // The note is refused later, in the same way as a note without gaps.
 		return n, nil
 	}
 	if err != nil {
 		return n, err
 	}
-	schedule, err := s.ScheduleOf(u, n.Days())
+	schedule, err := unchecked.Tx(s).ScheduleOf(u, n.Days())
 	if err != nil {
 		return n, err
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/schooltest"
@@ -58,7 +59,7 @@ func TestLeaveIsStoredOnceWhateverFails(t *testing.T) {
 		_, err = register.EnterLeave(s.T.Context(), s.Caller(admin), "key", n, "")
 		s.Must(err)
 		stored, err := schooltest.Read(s, admin, func(tx *access.Scope) ([]attendance.Fact, error) {
-			return tx.FactsAbout(n.UserID, attendance.Always())
+			return unchecked.Tx(tx).FactsAbout(n.UserID, attendance.Always())
 		})
 		s.Must(err)
 		if len(stored) != 1 {

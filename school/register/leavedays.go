@@ -55,7 +55,7 @@ func ReadLeaveDays(s *access.Scope, user uint64, mayEnter func(attendance.Day) b
 	}
 
 	d := LeaveDays{
-		person: person.AsShown(s.ReadTx), past: attendance.DayRange{Since: period.Since, Until: s.Today() + 1},
+		person: person.AsShown(s), past: attendance.DayRange{Since: period.Since, Until: s.Today() + 1},
 		nextSeq: s.Meta().Seq + 1, mayEnter: mayEnter,
 	}
 	isOwn := user == s.Viewer.ID

@@ -3,6 +3,7 @@ package register
 import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // leftWithin is the number of days for which a former member can still appear on a form. A phone keeps its class lists
@@ -15,12 +16,12 @@ const leftWithin = 31
 func NamesOfLeavers(
 	tx *access.Scope, group uint64, day attendance.Day, isSkipped func(user uint64) bool,
 ) (all []string, _ error) {
-	recent, err := tx.MembersDuring(group, attendance.DayRange{Since: day - leftWithin, Until: day + 1})
+	recent, err := unchecked.Tx(tx).MembersDuring(group, attendance.DayRange{Since: day - leftWithin, Until: day + 1})
 	if err != nil {
 		return nil, err
 	}
 	// The register reads a user together with the attendance data of the day, which includes the memberships.
-	register, err := tx.Register(day.Only())
+	register, err := unchecked.Tx(tx).Register(day.Only())
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -139,7 +140,7 @@ func (s Row) repeatTick(roll *attendance.PutRoll, c Change) {
 // call does not list the member as missing; see [Member.IsDoubtful].
 func (all attendees) forgetIfFound(m *Member) error {
 	for _, group := range m.groups {
-		f, err := all.s.RollCall(group, m.Session.Day, m.Session.Number)
+		f, err := unchecked.Tx(all.s).RollCall(group, m.Session.Day, m.Session.Number)
 		if err != nil && !errors.Is(err, store.ErrNotFound) {
 			return err
 		}
@@ -201,7 +202,7 @@ func (all attendees) lessonsOf(a Attendee) (marks []InLesson, _ error) {
 	stored, isRead := all.lessons[day]
 	if !isRead {
 		days := attendance.DayRange{Since: day, Until: day + 2}
-		for f, err := range all.s.Lessons(days, func(attendance.Slot) bool { return true }) {
+		for f, err := range unchecked.Tx(all.s).Lessons(days, func(attendance.Slot) bool { return true }) {
 			if err != nil {
 				return nil, err
 			}

@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/store"
 )
@@ -89,7 +90,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 	}
 	// The store's page needs no filtering if no name is selected and the caller may see all of its records.
 	if l.Name == "" && (s.Everyone() || (l.UserID != 0 && l.UserID == s.Viewer.ID)) {
-		return s.Attendances(l.Query)
+		return unchecked.Tx(s).Attendances(l.Query)
 	}
 
 	// Otherwise read full pages from the store, and filter them until this page is full.
@@ -99,7 +100,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 	limit, keeps := l.Limit, make(map[uint64]attendance.DaySet)
 	l.Limit = store.MaxPage
 	for {
-		rows, after, err := s.Attendances(l.Query)
+		rows, after, err := unchecked.Tx(s).Attendances(l.Query)
 		if err != nil {
 			return nil, store.Cursor{}, err
 		}
@@ -122,7 +123,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 			if i == len(rows)-1 {
 				return page, after, nil
 			}
-			cursor, err := l.cursorAt(s.ReadTx, r)
+			cursor, err := l.cursorAt(unchecked.Tx(s), r)
 			return page, cursor, err
 		}
 		if after.IsZero() {
@@ -141,7 +142,7 @@ func (l List) candidates(s *access.Scope, taught []uint64) ([]uint64, error) {
 	}
 
 	named, hasName := []uint64{}, l.nameFilter()
-	for u, err := range s.AllUsers() {
+	for u, err := range unchecked.Tx(s).AllUsers() {
 		if err != nil {
 			return nil, err
 		}
@@ -169,7 +170,7 @@ func peopleOf(s *access.Scope, groups []uint64) ([]uint64, error) {
 		return nil, nil
 	}
 	for _, group := range groups {
-		members, err := s.MembersDuring(group, attendance.Always())
+		members, err := unchecked.Tx(s).MembersDuring(group, attendance.Always())
 		if err != nil {
 			return nil, err
 		}
@@ -185,7 +186,7 @@ func (l List) keeps(s *access.Scope, user uint64) (attendance.DaySet, error) {
 	if err != nil || len(days) == 0 || l.Name == "" {
 		return days, err
 	}
-	u, err := s.User(user)
+	u, err := unchecked.Tx(s).User(user)
 	if errors.Is(err, store.ErrNotFound) {
 		return nil, nil
 	}
@@ -218,7 +219,7 @@ func (l List) cursorAt(tx *store.ReadTx, r attendance.Record) (store.Cursor, err
 
 // Find returns a record that the caller may see.
 func Find(s *access.Scope, id uint64) (attendance.Record, error) {
-	record, err := s.Record(id)
+	record, err := unchecked.Tx(s).Record(id)
 	if err != nil {
 		return attendance.Record{}, err
 	}
@@ -237,16 +238,16 @@ func Trail(s *access.Scope, id, after uint64, limit int) (events []attendance.Ev
 	if after < id {
 		seqs = append(seqs, id)
 	}
-	seqs = slices.Concat(seqs, s.Trail(id, after, limit))
+	seqs = slices.Concat(seqs, unchecked.Tx(s).Trail(id, after, limit))
 	seqs = seqs[:min(len(seqs), limit)]
 	for _, seq := range seqs {
-		e, err := s.Event(seq)
+		e, err := unchecked.Tx(s).Event(seq)
 		if err != nil {
 			return nil, 0, err
 		}
 		events = append(events, e)
 	}
-	if len(seqs) == limit && len(s.Trail(id, seqs[limit-1], 1)) > 0 {
+	if len(seqs) == limit && len(unchecked.Tx(s).Trail(id, seqs[limit-1], 1)) > 0 {
 		next = seqs[limit-1]
 	}
 	return events, next, nil

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/longtest"
 )
@@ -18,9 +19,9 @@ func (x *indexes) checkPast(s *access.Scope) {
 		Until: x.Today() + pick[attendance.Day](x.school, 1, 1, 1, -2),
 	}
 	users := pick(x.school, []uint64{2, 3, 4, 5, 6, 7, 8, 9}, []uint64{2, 3, 4}, []uint64{x.pupil()})
-	got, err := x.past.Read(s.ReadTx, users, days, s.Now())
+	got, err := x.past.Read(unchecked.Tx(s), users, days, s.Now())
 	x.Must(err)
-	want, err := s.Turnouts(days, s.Now()).Codes(users)
+	want, err := unchecked.Tx(s).Turnouts(days, s.Now()).Codes(users)
 	x.Must(err)
 
 	for i, fresh := range want {

@@ -3,8 +3,9 @@ package register
 import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/settings"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // Person is a user with the facts that determine their attendance codes in a period: schedules, check-ins, teachers'
@@ -27,7 +28,7 @@ type Person struct {
 // display) shows the result of a card without the permission to see its holder. Call Scope.Need first for any other
 // use.
 func ReadPerson(s *access.Scope, user uint64, days attendance.DayRange) (Person, error) {
-	register, err := s.Register(days)
+	register, err := unchecked.Tx(s).Register(days)
 	if err != nil {
 		return Person{}, err
 	}
@@ -37,7 +38,7 @@ func ReadPerson(s *access.Scope, user uint64, days attendance.DayRange) (Person,
 	}
 
 	now := s.Now()
-	evaluated, err := s.Turnouts(days, now).Codes([]uint64{user})
+	evaluated, err := unchecked.Tx(s).Turnouts(days, now).Codes([]uint64{user})
 	if err != nil {
 		return Person{}, err
 	}
@@ -47,7 +48,7 @@ func ReadPerson(s *access.Scope, user uint64, days attendance.DayRange) (Person,
 // AsShown returns the person set up to produce the marks that pages show, as every [Attendee] and [Member] is. In a
 // school without a gate (a check-in point at the entrance), nothing is known until a teacher takes the roll call. Until
 // then, the code NotYet gets the flag AwaitsRoll.
-func (p Person) AsShown(tx *store.ReadTx) Person {
+func (p Person) AsShown(tx structure.Reader) Person {
 	p.noGate = !settings.Gate.IsOn(tx)
 	return p
 }

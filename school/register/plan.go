@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -58,7 +59,7 @@ func (all attendees) planDay(group uint64, day attendance.Day) (plan []PlannedRo
 	if err != nil || class.Kind != attendance.Class {
 		return nil, err
 	}
-	users, err := all.s.MembersDuring(group, day.Only())
+	users, err := unchecked.Tx(all.s).MembersDuring(group, day.Only())
 	if err != nil {
 		return nil, err
 	}
@@ -82,7 +83,7 @@ func (all attendees) planDay(group uint64, day attendance.Day) (plan []PlannedRo
 	}
 
 	for i := range plan {
-		_, err := all.s.RollCall(group, day, plan[i].Session.Number)
+		_, err := unchecked.Tx(all.s).RollCall(group, day, plan[i].Session.Number)
 		if err != nil && !errors.Is(err, store.ErrNotFound) {
 			return nil, err
 		}

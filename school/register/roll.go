@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -177,7 +178,7 @@ func (all attendees) evaluate(group uint64) (j evaluated, err error) {
 		// A member's overnight session may belong to yesterday or tomorrow.
 		days = days.Widen(1)
 	}
-	users, err := all.s.MembersDuring(group, days)
+	users, err := unchecked.Tx(all.s).MembersDuring(group, days)
 	if err != nil {
 		return j, err
 	}
@@ -205,7 +206,7 @@ func (all attendees) evaluate(group uint64) (j evaluated, err error) {
 // isOnRoll reports whether a person is on a group's class list. The memberships that count for the day of the running
 // session decide, even if they change during that day or its overnight session.
 func (all attendees) isOnRoll(a Attendee, group uint64) bool {
-	inEffect, _ := all.s.Day() // Without a quorum, this can lag behind today.
+	inEffect, _ := unchecked.Tx(all.s).Day() // Without a quorum, this can lag behind today.
 	// The dated memberships decide for another day's session, for a deactivated user, and for today once its
 	// memberships are in effect. Otherwise, and for a person without any group on that day, the memberships in effect
 	// decide.
@@ -218,7 +219,7 @@ func (all attendees) isOnRoll(a Attendee, group uint64) bool {
 // members returns the users that keep selects, by name.
 func (all attendees) members(users []uint64, keep func(Attendee) bool) ([]Member, error) {
 	members := make([]Member, 0, len(users))
-	turnouts := all.s.Turnouts(all.today.Only(), all.now)
+	turnouts := unchecked.Tx(all.s).Turnouts(all.today.Only(), all.now)
 	for _, id := range users {
 		a, err := all.running(id)
 		if err != nil {

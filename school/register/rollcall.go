@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -191,12 +192,12 @@ func ReadRollCall(s *access.Scope, group uint64, day attendance.Day, number uint
 	}
 
 	// Collect everyone who may have a row, and check the caller's permission for the group.
-	users, err := s.MembersDuring(group, day.Only())
+	users, err := unchecked.Tx(s).MembersDuring(group, day.Only())
 	if err != nil {
 		return RollCall{}, err
 	}
 	users = attendance.Union(users, s.PeopleOf(group, store.Member))
-	users = attendance.Union(users, s.FormerMembers(group, day.Only()))
+	users = attendance.Union(users, unchecked.Tx(s).FormerMembers(group, day.Only()))
 	mine, err := s.ToChangeFor(day.Only(), users...)
 	if err != nil {
 		return RollCall{}, err
@@ -209,7 +210,7 @@ func ReadRollCall(s *access.Scope, group uint64, day attendance.Day, number uint
 	if r.Group, err = s.Group(group); err != nil {
 		return r, err
 	}
-	stored, err := s.RollCall(group, day, number)
+	stored, err := unchecked.Tx(s).RollCall(group, day, number)
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return r, err
 	}
@@ -325,13 +326,13 @@ func (r *RollCall) readRow(all attendees, a Attendee) (s Row, err error) {
 		}
 		s.IsVouchedFor = s.IsVouchedFor || (o.IsTick() && !r.isOwn(o))
 	}
-	if s.Seen, err = SeenByOthers(all.s.ReadTx, a.Facts, s.look, r.isOwn); err != nil {
+	if s.Seen, err = SeenByOthers(unchecked.Tx(all.s), a.Facts, s.look, r.isOwn); err != nil {
 		return s, err
 	}
 	saved, tookRoll := a.Facts.OwnObservation(a.Session.Day)
 	s.tookRoll = tookRoll
 	if tookRoll && s.Missing() && s.Seen.Code == 0 { // The member took a roll call in another session.
-		if s.Seen, err = ReadSeen(all.s.ReadTx, saved); err != nil {
+		if s.Seen, err = ReadSeen(all.s, saved); err != nil {
 			return s, err
 		}
 	}
@@ -400,7 +401,7 @@ func (r *RollCall) answerOf(s Row) Answer {
 func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 	day := r.Session.Day
 	isRunning, errRunning := s.IsRunning(day, users...)
-	closings, err := s.Closings(r.Group.ID, day.Only())
+	closings, err := unchecked.Tx(s).Closings(r.Group.ID, day.Only())
 	if err := cmp.Or(errRunning, err); err != nil {
 		return "", err
 	}
@@ -423,7 +424,7 @@ func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 
 // whyNoSession returns the obstacle of a day on which no member of the group has a session. It sets r.FirstDay.
 func (r *RollCall) whyNoSession(s *access.Scope) (Obstacle, error) {
-	all, err := s.MembershipsIn(r.Group.ID)
+	all, err := unchecked.Tx(s).MembershipsIn(r.Group.ID)
 	if err != nil {
 		return "", err
 	}

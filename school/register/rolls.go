@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -96,7 +97,7 @@ func (r *Rolls) sorted(groups []attendance.Group) []attendance.Group {
 func (r *Rolls) evaluated(all attendees, key cacheKey, group uint64) (evaluated, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if err := r.follow(all.s.ReadTx, key); err != nil {
+	if err := r.follow(unchecked.Tx(all.s), key); err != nil {
 		return evaluated{}, err
 	}
 

@@ -5,6 +5,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -27,7 +29,7 @@ func ReadAttendee(s *access.Scope, user uint64, at attendance.Millis) (Attendee,
 		return a, err
 	}
 
-	err = a.findUnknown(s.Turnouts(a.Session.Day.Only(), all.now))
+	err = a.findUnknown(unchecked.Tx(s).Turnouts(a.Session.Day.Only(), all.now))
 	return a, err
 }
 
@@ -47,13 +49,13 @@ func (a Attendee) IsUncounted(r attendance.Record) bool {
 
 // CountedDuplicates returns the duplicates in [from, until) that count like records, in the form of [RowOf]. An example
 // is an arrival that takes back a mistaken departure.
-func (a Attendee) CountedDuplicates(tx *store.ReadTx, from, until attendance.Millis) ([]attendance.Record, error) {
+func (a Attendee) CountedDuplicates(tx structure.Reader, from, until attendance.Millis) ([]attendance.Record, error) {
 	var rows []attendance.Record
 	for _, x := range a.Facts.Records {
 		if x.Seq == 0 || x.At < from || x.At >= until {
 			continue
 		}
-		e, err := tx.Event(x.Seq)
+		e, err := unchecked.Tx(tx).Event(x.Seq)
 		if err != nil {
 			return nil, err
 		}
@@ -110,7 +112,7 @@ func newAttendees(s *access.Scope, at attendance.Millis) attendees {
 // register returns the reader of people's facts for a day. It creates only one reader per day.
 func (all attendees) register(day attendance.Day) (g *store.Register, err error) {
 	if g = all.registers[day]; g == nil {
-		if g, err = all.s.Register(day.Only()); err == nil {
+		if g, err = unchecked.Tx(all.s).Register(day.Only()); err == nil {
 			all.registers[day] = g
 		}
 	}
@@ -127,7 +129,7 @@ func (all attendees) on(user uint64, day attendance.Day) (Person, error) {
 	if err != nil {
 		return Person{}, err
 	}
-	return Person{User: u, Facts: facts, now: all.now}.AsShown(all.s.ReadTx), nil
+	return Person{User: u, Facts: facts, now: all.now}.AsShown(all.s), nil
 }
 
 // running returns a user in the running session.

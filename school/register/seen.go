@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -21,8 +23,8 @@ type Seen struct {
 }
 
 // ReadSeen returns an observation, which may be zero, with the names of its source. It checks no permissions.
-func ReadSeen(tx *store.ReadTx, o attendance.Observation) (Seen, error) {
-	seen, _, err := readSource(tx, o)
+func ReadSeen(tx structure.Reader, o attendance.Observation) (Seen, error) {
+	seen, _, err := readSource(unchecked.Tx(tx), o)
 	return seen, err
 }
 

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -38,7 +40,8 @@ type Source struct {
 
 // ReadSource returns who saved a fact that states an answer, and when. The source is zero if the fact's event has been
 // pruned. It checks no permissions.
-func ReadSource(tx *store.ReadTx, f attendance.Fact, answer Answer) (Source, error) {
+func ReadSource(state structure.Reader, f attendance.Fact, answer Answer) (Source, error) {
+	tx := unchecked.Tx(state)
 	source := Source{Kind: Recorded, Answer: answer}
 	if n, isNote := f.Content.(attendance.Note); isNote {
 		source.Kind = noteSources[n.State]
@@ -71,7 +74,8 @@ func (s Row) StoredAnswer() Answer {
 }
 
 // Source returns the entry that has overruled a teacher's answer in the row.
-func (s Row) Source(tx *store.ReadTx, teacher attendance.Principal) (Source, error) {
+func (s Row) Source(state structure.Reader, teacher attendance.Principal) (Source, error) {
+	tx := unchecked.Tx(state)
 	if s.HasCorrectedCode {
 		return s.lastCorrection(tx)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -31,10 +32,10 @@ type streak struct {
 func (r *Rolls) AbsentDays(s *access.Scope, roll Roll) (map[uint64]int, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if err := r.follow(s.ReadTx, cacheKeyOf(s.ReadTx, s.Today())); err != nil {
+	if err := r.follow(unchecked.Tx(s), cacheKeyOf(unchecked.Tx(s), s.Today())); err != nil {
 		return nil, err
 	}
-	register, err := s.Register(s.Today().Only())
+	register, err := unchecked.Tx(s).Register(s.Today().Only())
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +89,7 @@ func firstDays(day attendance.Day) attendance.DayRange {
 func absentDaysBefore(s *access.Scope, members []Member, day attendance.Day) (map[uint64]*streak, error) {
 	streaks := make(map[uint64]*streak)
 	for _, m := range members {
-		floor, err := firstDayInAGroup(s.ReadTx, m.ID, day)
+		floor, err := firstDayInAGroup(unchecked.Tx(s), m.ID, day)
 		if err != nil {
 			return nil, err
 		}
@@ -98,7 +99,7 @@ func absentDaysBefore(s *access.Scope, members []Member, day attendance.Day) (ma
 	// Each round reads twice as many days, so the cost follows the length of a streak.
 	days, open := firstDays(day), slices.Sorted(maps.Keys(streaks))
 	for len(open) > 0 {
-		all, err := s.Turnouts(days, s.Now()).Codes(open)
+		all, err := unchecked.Tx(s).Turnouts(days, s.Now()).Codes(open)
 		if err != nil {
 			return nil, err
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -21,7 +22,9 @@ type unknowns struct {
 
 // unknowns returns the finder for one read. all reads the people in that read's transaction.
 func (r *Rolls) unknowns(all attendees) unknowns {
-	u := unknowns{r, all, cacheKeyOf(all.s.ReadTx, all.today), all.s.Turnouts(all.today.Only(), all.now)}
+	u := unknowns{
+		r, all, cacheKeyOf(unchecked.Tx(all.s), all.today), unchecked.Tx(all.s).Turnouts(all.today.Only(), all.now),
+	}
 	u.turnouts.Kept = u.count
 	return u
 }
@@ -34,7 +37,7 @@ func (u unknowns) roll(g attendance.Group) (Roll, error) {
 	}
 
 	roll := Roll{Group: g, Members: members, NoGate: !u.key.hasGate}
-	err = roll.readCall(u.all.s.ReadTx)
+	err = roll.readCall(unchecked.Tx(u.all.s))
 	return roll, err
 }
 

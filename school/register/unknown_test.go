@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // gather moves all pupils into the first class, which can then be not taken, and makes the last group a club of some.
@@ -25,7 +26,7 @@ func (s *school) gather() {
 
 // plainTurnouts counts a group in the plainest way: it reads every user.
 func (s *school) plainTurnouts(scope *access.Scope, group uint64, day attendance.Day) (sum attendance.Turnouts) {
-	register, err := scope.Register(day.Only())
+	register, err := unchecked.Tx(scope).Register(day.Only())
 	s.Must(err)
 	for id := uint64(2); id < 2+pupils; id++ {
 		_, f, err := register.Read(id)
@@ -39,7 +40,7 @@ func (s *school) plainTurnouts(scope *access.Scope, group uint64, day attendance
 
 // plainResult computes a day's attendance, and takes the code Unknown from plainTurnouts.
 func (s *school) plainResult(scope *access.Scope, p Person, day attendance.Day) attendance.DayResult {
-	turnouts := scope.Turnouts(day.Only(), scope.Now())
+	turnouts := unchecked.Tx(scope).Turnouts(day.Only(), scope.Now())
 	turnouts.Kept = func(group uint64, day attendance.Day) (attendance.Turnouts, bool, error) {
 		return s.plainTurnouts(scope, group, day), true, nil
 	}
@@ -50,9 +51,9 @@ func (s *school) plainResult(scope *access.Scope, p Person, day attendance.Day) 
 
 // compareDays fails unless each reader returns the results of plainResult for some days. It adds them to totals.
 func (s *school) compareDays(scope *access.Scope, days attendance.DayRange, totals *attendance.Totals) {
-	together, err := scope.Turnouts(days, scope.Now()).Codes([]uint64{2, 3, 4, 5, 6, 7, 8, 9})
+	together, err := unchecked.Tx(scope).Turnouts(days, scope.Now()).Codes([]uint64{2, 3, 4, 5, 6, 7, 8, 9})
 	s.Must(err)
-	shared := scope.Turnouts(s.Today().Only(), scope.Now())
+	shared := unchecked.Tx(scope).Turnouts(s.Today().Only(), scope.Now())
 	for _, j := range together {
 		alone, err := ReadPerson(scope, j.User.ID, days)
 		s.Must(err)
@@ -72,7 +73,7 @@ func (s *school) compareDays(scope *access.Scope, days attendance.DayRange, tota
 
 // compareTurnouts fails unless each group has the plain turnouts.
 func (s *school) compareTurnouts(scope *access.Scope, days attendance.DayRange) {
-	turnouts := scope.Turnouts(days, scope.Now())
+	turnouts := unchecked.Tx(scope).Turnouts(days, scope.Now())
 	for group := uint64(1); group <= classes; group++ {
 		for day := days.Since; day < days.Until; day++ {
 			got, err := turnouts.Of(group, day)

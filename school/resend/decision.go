@@ -2,7 +2,8 @@ package resend
 
 import (
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // Restoring a backup loses the roll calls and lessons that were saved after it, so teachers' phones resend their forms.
@@ -11,7 +12,8 @@ import (
 // FindDecision returns the sequence number of the event that has stored the form with an idempotency key, or 0 if the
 // state lacks the form. receipt is the sequence number that the phone got when it first sent the form, or 0. It may be
 // from before a restore. With it, FindDecision finds the event even after the state has forgotten the key.
-func FindDecision(tx *store.ReadTx, sender attendance.Principal, key string, receipt uint64) (uint64, error) {
+func FindDecision(state structure.Reader, sender attendance.Principal, key string, receipt uint64) (uint64, error) {
+	tx := unchecked.Tx(state)
 	row, isKnown, err := tx.Key(sender, key)
 	if err != nil {
 		return 0, err

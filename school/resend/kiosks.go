@@ -2,8 +2,9 @@ package resend
 
 import (
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/activity"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // Progress states how far a kiosk has resent the card scans that were lost when a backup was restored. A kiosk is a
@@ -26,14 +27,17 @@ type Kiosk struct {
 
 // Kiosks returns the kiosks that are not revoked, by id. It includes those that the backup has as unpaired, because
 // they may have been paired in the lost interval. reports is the result of [activity.Backlogs.Last].
-func Kiosks(tx *store.ReadTx, reports map[uint64]activity.Backlog) (all []Kiosk, _ error) {
-	tokens, err := tx.Tokens(0, int(tx.Meta().NextToken))
+func Kiosks(s *access.Scope, reports map[uint64]activity.Backlog) (all []Kiosk, _ error) {
+	if err := s.NeedEveryone(); err != nil {
+		return nil, err
+	}
+	tokens, err := unchecked.Tx(s).Tokens(0, int(s.Meta().NextToken))
 	if err != nil {
 		return nil, err
 	}
 	for _, token := range tokens {
 		if token.Scope == attendance.KioskScope && !token.Revoked {
-			all = append(all, kioskOf(token.Name, reports[token.ID], tx.Meta().History()))
+			all = append(all, kioskOf(token.Name, reports[token.ID], s.Meta().History()))
 		}
 	}
 	return all, nil

@@ -5,6 +5,8 @@ import (
 	"fmt"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -12,8 +14,8 @@ import (
 // that edits a lesson must find that lesson again after a backup is restored, when ids and sequence numbers may differ.
 // The name is therefore derived from the sender and the idempotency key. It stays the same if a restore loses the
 // event, and the phone's resent form stores that version again.
-func LessonVersion(tx *store.ReadTx, seq uint64) (string, error) {
-	e, err := tx.Event(seq)
+func LessonVersion(tx structure.Reader, seq uint64) (string, error) {
+	e, err := unchecked.Tx(tx).Event(seq)
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return "", err
 	}
@@ -25,8 +27,8 @@ func LessonVersion(tx *store.ReadTx, seq uint64) (string, error) {
 
 // FindLesson returns the lesson of a day whose current [LessonVersion] is version. It returns ErrLost if the state has
 // never stored that version, and also if the lesson was changed or deleted since.
-func FindLesson(tx *store.ReadTx, day attendance.Day, version string) (attendance.Fact, error) {
-	for f, err := range tx.Lessons(day.Only(), func(attendance.Slot) bool { return true }) {
+func FindLesson(tx structure.Reader, day attendance.Day, version string) (attendance.Fact, error) {
+	for f, err := range unchecked.Tx(tx).Lessons(day.Only(), func(attendance.Slot) bool { return true }) {
 		if err != nil {
 			return attendance.Fact{}, err
 		}

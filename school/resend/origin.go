@@ -6,7 +6,9 @@ import (
 	"errors"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -33,13 +35,14 @@ type Origin struct {
 }
 
 // IsCurrent reports whether the page and the state have the same history, so that their ids agree.
-func (o Origin) IsCurrent(tx *store.ReadTx) bool { return o.Epoch == Epoch(tx.Meta().History()) }
+func (o Origin) IsCurrent(tx structure.Reader) bool { return o.Epoch == Epoch(tx.Meta().History()) }
 
 // HasUser reports whether an id still names the user whom it named on the page.
 //
 // Ani gets the id 40 at 07:00, after the backup, and a form shows her at 07:20. After the restore, Budi gets the id 40
 // at 09:00. He is newer than the form, so its row 40 is not about him.
-func (o Origin) HasUser(tx *store.ReadTx, id uint64) (bool, error) {
+func (o Origin) HasUser(state structure.Reader, id uint64) (bool, error) {
+	tx := unchecked.Tx(state)
 	u, err := tx.User(id)
 	if err != nil {
 		return false, ignoreNotFound(err)
@@ -48,7 +51,8 @@ func (o Origin) HasUser(tx *store.ReadTx, id uint64) (bool, error) {
 }
 
 // HasRequest reports whether an event is still the request for leave that the page has shown for a pupil.
-func (o Origin) HasRequest(tx *store.ReadTx, seq, pupil uint64) (bool, error) {
+func (o Origin) HasRequest(state structure.Reader, seq, pupil uint64) (bool, error) {
+	tx := unchecked.Tx(state)
 	e, err := tx.Event(seq)
 	if err != nil {
 		return false, ignoreNotFound(err)
@@ -58,7 +62,7 @@ func (o Origin) HasRequest(tx *store.ReadTx, seq, pupil uint64) (bool, error) {
 }
 
 // CheckUsers returns ErrLost unless each id still names the same user. It ignores the id 0.
-func (o Origin) CheckUsers(tx *store.ReadTx, ids ...uint64) error {
+func (o Origin) CheckUsers(tx structure.Reader, ids ...uint64) error {
 	for _, id := range ids {
 		isSame, err := o.HasUser(tx, id)
 		if err != nil {
@@ -72,9 +76,9 @@ func (o Origin) CheckUsers(tx *store.ReadTx, ids ...uint64) error {
 }
 
 // CheckGroup returns ErrLost unless an id still names the same group.
-func (o Origin) CheckGroup(tx *store.ReadTx, id uint64) error {
+func (o Origin) CheckGroup(tx structure.Reader, id uint64) error {
 	g, err := tx.AnyGroup(id)
-	if errors.Is(err, store.ErrNotFound) || (err == nil && !o.follows(tx, g.CreatedAt)) {
+	if errors.Is(err, store.ErrNotFound) || (err == nil && !o.follows(unchecked.Tx(tx), g.CreatedAt)) {
 		return ErrLost
 	}
 	return err

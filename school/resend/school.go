@@ -2,7 +2,8 @@ package resend
 
 import (
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // School returns the identity of a school for browsers, or "" before its cluster is founded. With it, a phone that has
@@ -23,4 +24,6 @@ func School(current attendance.ClusterID, former []attendance.ClusterID) string 
 }
 
 // SchoolOf returns the [School] of a state.
-func SchoolOf(tx *store.ReadTx) string { return School(tx.Meta().Cluster, tx.Former()) }
+func SchoolOf(tx structure.Reader) string {
+	return School(tx.Meta().Cluster, unchecked.Tx(tx).Former())
+}

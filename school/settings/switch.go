@@ -3,7 +3,7 @@ package settings
 
 import (
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // The switches. The state machine knows only StaffAttendance.
@@ -42,7 +42,7 @@ type Switch struct {
 }
 
 // IsOn reports whether the switch is on.
-func (s Switch) IsOn(tx *store.ReadTx) bool { return s.Default == (tx.ItemVersion(s.item) == 0) }
+func (s Switch) IsOn(tx structure.Reader) bool { return s.Default == (tx.ItemVersion(s.item) == 0) }
 
 // Item returns the name of the item that stores the switch.
 func (s Switch) Item() string { return s.item }
@@ -57,4 +57,4 @@ func (s Switch) Put(on bool) attendance.PutItem {
 
 // PupilsCheckOut reports whether pupils are expected to check out. If not, no page offers a check-out or reports a
 // missing one.
-func PupilsCheckOut(tx *store.ReadTx) bool { return Gate.IsOn(tx) && CheckOut.IsOn(tx) }
+func PupilsCheckOut(tx structure.Reader) bool { return Gate.IsOn(tx) && CheckOut.IsOn(tx) }

@@ -6,7 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // Value is a setting as a person types and reads it. A value without a text has a word as its unit, such as "always".
@@ -38,7 +38,7 @@ type Values struct {
 
 // Read returns the stored settings. now matters only if [Values.With] later changes the time zone: the new zone stores
 // its UTC offsets for a range of years around now; see [attendance.SiteZone].
-func Read(tx *store.ReadTx, now attendance.Millis) Values {
+func Read(tx structure.Reader, now attendance.Millis) Values {
 	v := Values{Params: tx.Params(), IsHeld: tx.IsHeld(), now: now}
 	for _, s := range All {
 		if s.IsSwitch() && s.Switch.IsOn(tx) {

@@ -6,7 +6,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -38,7 +40,7 @@ func IsAboutAccounts(kind attendance.ActKind) bool {
 // Find returns the act of the event seq, or a problem unless the caller may see that act.
 func Find(s *access.Scope, seq uint64) (Act, error) {
 	s.MarkChecked()
-	stored, err := s.ActOf(seq)
+	stored, err := unchecked.Tx(s).ActOf(seq)
 	if errors.Is(err, store.ErrNotFound) {
 		return Act{}, errNoAct
 	}
@@ -53,7 +55,7 @@ func Find(s *access.Scope, seq uint64) (Act, error) {
 		}
 		return act, nil
 	}
-	first, err := s.Event(act.ID)
+	first, err := unchecked.Tx(s).Event(act.ID)
 	if err != nil {
 		return Act{}, err
 	}
@@ -145,7 +147,7 @@ func checkRollCall(s *access.Scope, call attendance.RollCall) error {
 	if call.Day < s.EarliestDayOfGroup(g) {
 		return errOldRollCall
 	}
-	members, err := s.MembersDuring(g.ID, call.Days())
+	members, err := unchecked.Tx(s).MembersDuring(g.ID, call.Days())
 	if err != nil {
 		return err
 	}
@@ -162,4 +164,13 @@ func contentOf(x store.Revert) attendance.Content {
 		return x.After.Fact.Content
 	}
 	return x.Before.Fact.Content
+}
+
+// IsEntry reports whether the event seq belongs to an act by which staff have entered something for one person.
+func IsEntry(state structure.Reader, seq uint64) (bool, error) {
+	act, err := unchecked.Tx(state).ActOf(seq)
+	if errors.Is(err, store.ErrNotFound) {
+		return false, nil
+	}
+	return act.Kind == attendance.EntryAct, err
 }

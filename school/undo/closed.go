@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
@@ -44,13 +45,13 @@ func (m closedMonths) add(months []recap.Selection) {
 
 // addGroup adds a group's closed months that overlap the days.
 func (m closedMonths) addGroup(group uint64, days ...attendance.DayRange) {
-	m.add(recap.ClosedMonthsOfGroup(m.s.ReadTx, group, attendance.DaySet(days).Within(m.past)))
+	m.add(recap.ClosedMonthsOfGroup(unchecked.Tx(m.s), group, attendance.DaySet(days).Within(m.past)))
 }
 
 // addUser adds the closed months in which a user's days count.
 func (m closedMonths) addUser(user uint64, days ...attendance.DayRange) error {
 	for _, p := range attendance.DaySet(days).Within(m.past) {
-		months, err := recap.ClosedMonths(m.s.ReadTx, user, p)
+		months, err := recap.ClosedMonths(unchecked.Tx(m.s), user, p)
 		if err != nil {
 			return err
 		}
@@ -93,7 +94,7 @@ func (m closedMonths) addRevert(x store.Revert, since attendance.Day) error {
 func (m closedMonths) addCheckIn(e attendance.Event) error {
 	tap, _ := e.Detail.(attendance.Tap)
 	days, eve := tap.Day.Only(), tap.Day-1
-	source, err := m.s.Register(eve.Only())
+	source, err := unchecked.Tx(m.s).Register(eve.Only())
 	if err != nil {
 		return err
 	}
@@ -118,7 +119,7 @@ func (m closedMonths) daysWithWaitingScans(x store.Revert, since attendance.Day)
 		}
 		for day := since; day < m.past.Until; day++ {
 			for _, badge.Value = range spellings {
-				for range m.s.UnknownBadges(day, badge) {
+				for range unchecked.Tx(m.s).UnknownBadges(day, badge) {
 					days = days.With(attendance.DayRange{Since: day - 1, Until: day + 1})
 				}
 			}
@@ -138,12 +139,12 @@ type revisions struct {
 // readRevisions returns the revisions that an undo needs. last is the seq of its last step. It returns none if no step
 // has a reason, because a change in a closed month requires one.
 func readRevisions(s *access.Scope, last uint64) (recap.Cause, []recap.Selection, error) {
-	decision, err := s.Event(last)
+	decision, err := unchecked.Tx(s).Event(last)
 	if err != nil || s.Viewer.Role != attendance.Admin {
 		return recap.Cause{}, nil, err
 	}
 	step, _ := decision.Detail.(attendance.UndoStep)
-	act, err := s.ActOf(step.Act)
+	act, err := unchecked.Tx(s).ActOf(step.Act)
 	if err != nil {
 		return recap.Cause{}, nil, err
 	}
@@ -162,7 +163,7 @@ func readSteps(s *access.Scope, act store.Act, last uint64) (revisions, error) {
 	r.since, _ = s.Params().Zone.Day(act.At)
 
 	for last != 0 {
-		decision, err := s.Event(last)
+		decision, err := unchecked.Tx(s).Event(last)
 		if err != nil {
 			return revisions{}, err
 		}
@@ -200,7 +201,7 @@ func (p Plan) hasOtherChanges(s *access.Scope) (bool, error) {
 		if c.What == RollCall {
 			concerned.Users, concerned.Groups = nil, []uint64{c.GroupID}
 		}
-		more, err := s.UsersOf(concerned)
+		more, err := unchecked.Tx(s).UsersOf(concerned)
 		if err != nil {
 			return false, err
 		}
@@ -211,7 +212,7 @@ func (p Plan) hasOtherChanges(s *access.Scope) (bool, error) {
 
 // addEvent adds what one event of the undo has changed.
 func (r *revisions) addEvent(seq uint64) error {
-	e, err := r.s.Event(seq)
+	e, err := unchecked.Tx(r.s).Event(seq)
 	if err != nil {
 		return err
 	}
@@ -228,7 +229,7 @@ func (r *revisions) addEvent(seq uint64) error {
 		r.unsign(d)
 	}
 
-	users, err := r.s.UsersOf(effect)
+	users, err := unchecked.Tx(r.s).UsersOf(effect)
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
@@ -76,7 +77,7 @@ func Read(s *access.Scope, seq uint64) (Plan, error) {
 
 // plan returns the changes and the closed months of an act that the caller may see.
 func plan(s *access.Scope, act Act) (Plan, error) {
-	reverts, err := s.PlanUndo(act.Act)
+	reverts, err := unchecked.Tx(s).PlanUndo(act.Act)
 	if err != nil {
 		return Plan{}, err
 	}
@@ -109,7 +110,7 @@ func plan(s *access.Scope, act Act) (Plan, error) {
 
 // describe returns a revert as the caller may see it.
 func describe(s *access.Scope, x store.Revert) (Change, error) {
-	what, err := whatOf(s.ReadTx, x)
+	what, err := whatOf(unchecked.Tx(s), x)
 	if err != nil {
 		return Change{}, err
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
@@ -157,16 +158,16 @@ func DeleteRollCall(ctx context.Context, c *access.Caller, key string, id uint64
 // findRollCall returns the seq of a save of a roll call. For a retry, the roll call is gone, and the decision under the
 // idempotency key leads to it.
 func findRollCall(s *access.Scope, key string, id uint64) (uint64, error) {
-	call, notFound := s.Fact(attendance.RollCallFact, id)
+	call, notFound := unchecked.Tx(s).Fact(attendance.RollCallFact, id)
 	if !errors.Is(notFound, store.ErrNotFound) {
 		return call.Seq, notFound
 	}
 
-	row, isKnown, err := s.Key(s.Principal(), key)
+	row, isKnown, err := unchecked.Tx(s).Key(s.Principal(), key)
 	if err != nil || !isKnown {
 		return 0, cmp.Or(err, notFound)
 	}
-	decision, err := s.Event(row.Seq)
+	decision, err := unchecked.Tx(s).Event(row.Seq)
 	if err != nil {
 		return 0, err
 	}
@@ -174,7 +175,7 @@ func findRollCall(s *access.Scope, key string, id uint64) (uint64, error) {
 	if !isStep {
 		return 0, notFound
 	}
-	first, err := s.Event(step.Act)
+	first, err := unchecked.Tx(s).Event(step.Act)
 	if err != nil {
 		return 0, err
 	}

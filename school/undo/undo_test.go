@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/bulk"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/reports/recap"
@@ -364,7 +365,7 @@ func TestInterruptedJobFinishesTheUndo(t *testing.T) {
 
 		for _, id := range p.Users() {
 			u, err := schooltest.Read(s.School, admin, func(tx *access.Scope) (attendance.User, error) {
-				return tx.User(id)
+				return unchecked.Tx(tx).User(id)
 			})
 			if err != nil || !u.Removed {
 				s.T.Fatalf("user %d is not removed: %v", id, err)
@@ -435,7 +436,7 @@ func TestStepOfAnUndoIncludesTheCheckInsThatItDecidesAgain(t *testing.T) {
 	before := s.Meta()
 	s.Must(s.run(admin, left.Outcome.Seq, ""))
 	decision, err := schooltest.Read(s.School, admin, func(tx *access.Scope) (attendance.Event, error) {
-		return tx.Event(tx.Meta().Seq)
+		return unchecked.Tx(tx).Event(tx.Meta().Seq)
 	})
 	s.Must(err)
 	step, _ := decision.Detail.(attendance.UndoStep)

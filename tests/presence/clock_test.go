@@ -8,7 +8,9 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/schooltest"
+	"github.com/hadir-school/hadir/store"
 )
 
 // stoodStill has Mondays after which the server's clock stands still at 16:20, and the steps of the next morning at
@@ -246,10 +248,7 @@ func TestTimeCorrectionKeepsATeachersMarksOfPupilsWhomARequestOmits(t *testing.T
 	if got, want := p.allCodes(), "H H H H H H H H"; got != want {
 		t.Errorf("Monday has %s, want %s", got, want)
 	}
-	all, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (attendance.Observations, error) {
-		return s.Observations(p.ids["b"], p.day.Only())
-	})
-	p.Must(err)
+	all := p.observations("b")
 	if len(all) != 1 || !all[0].IsTick() {
 		t.Errorf("an omitted pupil has %+v, want only the teacher's present mark", all)
 	}
@@ -291,19 +290,27 @@ func TestTimeCorrectionLeavesAChangeOfTheTopicWithItsLesson(t *testing.T) {
 }
 
 // topics returns the topics of the class's lessons on a day.
-func (p *play) topics(day attendance.Day) []string {
-	topics, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (all []string, _ error) {
-		for f, err := range s.LessonsOfGroup(p.id, day.Only()) {
+func (p *play) topics(day attendance.Day) (all []string) {
+	p.Must(p.State.View(func(tx *store.ReadTx) error {
+		for f, err := range tx.LessonsOfGroup(p.id, day.Only()) {
 			if err != nil {
-				return nil, err
+				return err
 			}
 			l, _ := f.Content.(attendance.Lesson)
 			all = append(all, l.Topic)
 		}
-		return all, nil
-	})
-	p.Must(err)
-	return topics
+		return nil
+	}))
+	return all
+}
+
+// observations returns what was observed of a pupil on the current day.
+func (p *play) observations(pupil string) (all attendance.Observations) {
+	p.Must(p.State.View(func(tx *store.ReadTx) (err error) {
+		all, err = tx.Observations(p.ids[pupil], p.day.Only())
+		return err
+	}))
+	return all
 }
 
 func TestTimeCorrectionGivesATimeToARollCallThatSeemedToBeFromPaper(t *testing.T) {
@@ -317,10 +324,7 @@ func TestTimeCorrectionGivesATimeToARollCallThatSeemedToBeFromPaper(t *testing.T
 
 	p.Clock.Advance(-ahead)
 	p.Do(attendance.SetClock{Clock: p.Now()}, attendance.PutTimeCorrection{TimeCorrection: correction})
-	all, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (attendance.Observations, error) {
-		return s.Observations(p.ids["a"], p.day.Only())
-	})
-	p.Must(err)
+	all := p.observations("a")
 	if len(all) != 1 || all[0].Afterwards || all[0].At != p.zone.At(p.day, 7*60+5) {
 		t.Errorf("the miss is %+v, want one at 07:05", all)
 	}
@@ -344,10 +348,7 @@ func TestTimeCorrectionKeepsTheTimeOfFormsThatHaveWaited(t *testing.T) {
 	correction.Last, correction.Until = p.Meta().Seq, p.Now()+1
 	p.jumpTo(12 * 60)
 	p.Do(attendance.PutTimeCorrection{TimeCorrection: correction})
-	all, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (attendance.Observations, error) {
-		return s.Observations(p.ids["a"], p.day.Only())
-	})
-	p.Must(err)
+	all := p.observations("a")
 	if len(all) != 2 || all[0].At != p.zone.At(p.day, 7*60+34) || all[1].At != p.zone.At(p.day, 9*60+4) {
 		t.Errorf("the observations are %+v, want them at 07:34 and 09:04", all)
 	}
@@ -418,7 +419,7 @@ func TestTimeCorrectionMovesADepartureAndLeavesAClosedMonth(t *testing.T) {
 		p.Do(attendance.PutTimeCorrection{TimeCorrection: correction})
 
 		f, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (attendance.Fact, error) {
-			return s.Fact(attendance.NoteFact, 1)
+			return facts.Find(s, facts.Ref{Kind: attendance.NoteFact, ID: 1})
 		})
 		p.Must(err)
 		if n, _ := f.Content.(attendance.Note); n.From.At != want {

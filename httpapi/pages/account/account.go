@@ -55,15 +55,12 @@ func (s *Pages) readAccount(r *page.Request, d *AccountPage) error {
 	d.Person = page.PersonView(r.User)
 	d.OmitsCurrent = people.HasJustTypedTemporaryPassword(r.Caller, r.Began)
 	return r.ReadState(func(tx *access.Scope) error {
-		u, err := tx.User(r.User.ID) // r.User may be older than the form that has led here
-		if err != nil {
-			return err
-		}
 		if !d.Values.Has("nickname") {
-			d.Values = url.Values{"nickname": {u.Nickname}}
+			// r.User may be older than the form that has led here.
+			d.Values = url.Values{"nickname": {tx.Viewer.Nickname}}
 		}
 
-		d.Temporary = tx.HasTemporaryPassword(r.User.ID)
+		d.Temporary = tx.HasTemporaryPassword()
 		d.Guessable = access.FlagsOf(r.Claims().ID).IsGuessable
 		zone := page.Zone(tx.Params().Zone)
 		// List the recent sign-ins and downloads from the internet, so that the user can notice a misuse.
@@ -138,7 +135,7 @@ func RefuseGuessable(r *page.Request, text string, of attendance.PutUser) error 
 				return err
 			}
 		}
-		own, err := people.OwnNames(tx.ReadTx, u)
+		own, err := people.OwnNames(tx, u)
 		if err != nil {
 			return err
 		}

@@ -55,7 +55,7 @@ func periodsField(day int) string { return fmt.Sprint("periods.", day) }
 // defaults.
 func readBellsPage(r *page.Request, d *Bells) error {
 	return r.ReadState(func(tx *access.Scope) error {
-		bells, err := lessons.ReadBells(tx.ReadTx)
+		bells, err := lessons.ReadBells(tx)
 		if err != nil {
 			return err
 		}
@@ -165,7 +165,7 @@ func planBells(r *page.Request, in *page.Form, _ *Bells) (page.Next, error) {
 
 	var bells lessons.Bells
 	if _, err := r.Read(access.Strong, func(tx *access.Scope) (err error) {
-		bells, err = lessons.ReadBells(tx.ReadTx)
+		bells, err = lessons.ReadBells(tx)
 		return err
 	}); err != nil {
 		return nil, problem.NotDone(in.Key, err)

@@ -102,7 +102,7 @@ func readCalendar(tx *access.Scope, id uint64, d *Calendar) error {
 func readCalendarEntry(
 	tx *access.Scope, id uint64, usual attendance.Hours, groups []attendance.Group, d *Calendar,
 ) ([]attendance.Group, error) {
-	entry, errEntry := tx.Fact(attendance.SpecialDayFact, id)
+	entry, errEntry := facts.Find(tx, facts.Ref{Kind: attendance.SpecialDayFact, ID: id})
 	archived, err := tx.ArchivedGroups()
 	if err := cmp.Or(errEntry, err); err != nil {
 		return nil, err

@@ -130,7 +130,7 @@ func (s *Pages) setAside[T any](path string) page.Action[T] {
 
 func (s *Pages) readChecklists(r *page.Request, d *Checklists) error {
 	return r.ReadState(func(tx *access.Scope) error {
-		d.HasGate, d.CountsStaff = settings.Gate.IsOn(tx.ReadTx), settings.StaffAttendance.IsOn(tx.ReadTx)
+		d.HasGate, d.CountsStaff = settings.Gate.IsOn(tx), settings.StaffAttendance.IsOn(tx)
 		return s.readLists(tx, d)
 	})
 }
@@ -162,7 +162,7 @@ func (s *Pages) readDueList(school checklist.School) (Checklist, error) {
 	if !year.IsSettled() {
 		return year, nil
 	}
-	if checklist.HasBegun(school.ReadTx, school.Today()) {
+	if checklist.HasBegun(school, school.Today()) {
 		return Checklist{}, nil
 	}
 
@@ -196,13 +196,13 @@ func readYearList(school checklist.School) (list Checklist, err error) {
 
 // readSteps returns the state of each step. A step's name is prefix followed by its key.
 func readSteps(school checklist.School, steps []step, prefix string) (all []ui.Step, err error) {
-	aside, err := checklist.Aside(school.ReadTx)
+	aside, err := checklist.Aside(school)
 	if err != nil {
 		return nil, err
 	}
 
 	for _, st := range steps {
-		if st.forGate && !settings.Gate.IsOn(school.ReadTx) {
+		if st.forGate && !settings.Gate.IsOn(school) {
 			continue
 		}
 		p, err := st.progress(school)

@@ -30,18 +30,18 @@ import (
 func readClassTable(
 	tx *access.Scope, groups []people.Coming, isShown func(class uint64) bool, in ui.Inputs,
 ) (t ClassTable, err error) {
-	staff, err := people.ActiveStaff(tx.ReadTx)
+	staff, err := people.ActiveStaff(tx)
 	if err != nil {
 		return t, err
 	}
-	unlinked, err := people.WithoutLink(tx.ReadTx, groups...)
+	unlinked, err := people.WithoutLink(tx, groups...)
 	if err != nil {
 		return t, err
 	}
 
 	lacksCards := false
 	t = ClassTable{
-		Key: in.Form.Key, HasGate: settings.Gate.IsOn(tx.ReadTx), Links: devices.LackingOf(paths.AllLinks, unlinked),
+		Key: in.Form.Key, HasGate: settings.Gate.IsOn(tx), Links: devices.LackingOf(paths.AllLinks, unlinked),
 	}
 	for _, class := range groups {
 		if class.Kind != attendance.Class {
@@ -74,8 +74,8 @@ func readClassTable(
 }
 
 func readClassRow(tx *access.Scope, class people.Coming, in ui.Inputs) (ClassRow, error) {
-	ready, errReady := people.ReadinessOf(tx.ReadTx, class)
-	unlinked, err := people.WithoutLink(tx.ReadTx, class)
+	ready, errReady := people.ReadinessOf(tx, class)
+	unlinked, err := people.WithoutLink(tx, class)
 	if err := cmp.Or(errReady, err); err != nil {
 		return ClassRow{}, err
 	}

@@ -112,7 +112,7 @@ func (s *Pages) troubleByPage(r *page.Request) map[string]ui.Warning {
 }
 
 func peopleCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
-	n, err := people.CountActive(tx.ReadTx)
+	n, err := people.CountActive(tx)
 	if err != nil {
 		return ui.Condition{}, err
 	}
@@ -124,7 +124,7 @@ func peopleCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 		lang.Count("stand.pupils", n.Pupils), lang.Count("stand.teachers", n.Teachers),
 		lang.Count("stand.staff", n.NonTeaching),
 	)
-	if settings.Gate.IsOn(tx.ReadTx) {
+	if settings.Gate.IsOn(tx) {
 		return Fine(counts, lang.Text("stand.import_cards")), nil
 	}
 	return Fine(counts), nil
@@ -214,11 +214,11 @@ func profileCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 
 // gatewayCondition describes the gateway that sends messages to guardians.
 func (s *Pages) gatewayCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
-	isCopy, err := backups.IsCopy(tx.ReadTx)
+	isCopy, err := backups.IsCopy(tx)
 	if err != nil {
 		return ui.Condition{}, err
 	}
-	stored, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
+	stored, err := notices.StoredSettings(tx, s.ItemKeys)
 	switch {
 	case errors.Is(err, items.ErrSealed): // This node cannot decrypt the settings.
 		return ui.Trouble(lang.Text("stand.sealed")), nil
@@ -247,7 +247,7 @@ func (s *Pages) devicesCondition(r *page.Request, lang ui.Lang) (st ui.Condition
 		if err != nil {
 			return err
 		}
-		tokens, err := people.ActiveTokens(tx.ReadTx)
+		tokens, err := people.ActiveTokens(tx)
 		if err != nil {
 			return err
 		}

@@ -89,7 +89,7 @@ func readPeople(r *page.Request, d *People) error {
 			return 0, err
 		}
 		d.Classes, d.Total = classes, list.Total
-		d.HasGate = settings.Gate.IsOn(tx.ReadTx)
+		d.HasGate = settings.Gate.IsOn(tx)
 
 		// Offer a filter button for each lack that occurs. The button of the active filter switches it off.
 		for _, lack := range people.AllLacks() {
@@ -137,7 +137,7 @@ func readPersonRow(tx *access.Scope, u attendance.User, lacks people.Lacks) (Per
 		NoClass: lacks.Has(u.ID, people.NoClass), NoPhone: lacks.Has(u.ID, people.NoPhone),
 		NoCard: lacks.Has(u.ID, people.NoCard),
 	}
-	groups, errGroups := people.Memberships(tx.ReadTx, u.ID)
+	groups, errGroups := people.Memberships(tx, u.ID)
 	guardians, err := frontdesk.GuardiansView(tx, u.ID)
 	if err := cmp.Or(errGroups, err); err != nil {
 		return row, err

@@ -203,7 +203,7 @@ func makeVicePrincipal(r *page.Request, in *page.Form, _ *Duties) (page.Next, er
 func readSecondPrincipal(
 	tx *access.Scope, id uint64,
 ) (second checklist.SecondPrincipal, vice attendance.Duty, _ error) {
-	f, errFact := tx.Fact(attendance.DutyFact, id)
+	f, errFact := access.FindDuty(tx, id)
 	principals, errPrincipals := checklist.SecondPrincipals(tx)
 	duties, err := checklist.RecentDuties(tx)
 	if err := cmp.Or(errFact, errPrincipals, err); err != nil {

@@ -65,7 +65,7 @@ func readGroupList(r *page.Request, d *GroupList) error {
 			if g.Kind == attendance.Class {
 				continue
 			}
-			if g.Members, err = people.CountMembers(tx.ReadTx, g.ID, tx.Today()); err != nil {
+			if g.Members, err = people.CountMembers(tx, g.ID, tx.Today()); err != nil {
 				return 0, err
 			}
 			d.Rows = append(d.Rows, uiGroup(g))
@@ -142,14 +142,14 @@ func readGroupPage(r *page.Request, d *GroupPage) error {
 		}
 		var group people.Group
 		if !hasDay {
-			group = people.ReadGroup(tx.ReadTx, g)
+			group = people.ReadGroup(tx, g)
 		} else if group, err = people.ReadGroupOn(tx, g, day); err != nil {
 			return 0, err
 		}
-		if group.Members, err = people.CountMembers(tx.ReadTx, id, cmp.Or(day, tx.Today())); err != nil {
+		if group.Members, err = people.CountMembers(tx, id, cmp.Or(day, tx.Today())); err != nil {
 			return 0, err
 		}
-		d.Group, d.HasGate = uiGroup(group.Group), settings.Gate.IsOn(tx.ReadTx)
+		d.Group, d.HasGate = uiGroup(group.Group), settings.Gate.IsOn(tx)
 		if d.Form.Act != "edit" {
 			d.Edit = d.Group
 		}
@@ -179,7 +179,7 @@ func readGroupPage(r *page.Request, d *GroupPage) error {
 
 // readPlanned reads the people who join a group on a later day, and proposes a first day for further new members.
 func readPlanned(tx *access.Scope, g attendance.Group, d *GroupPage) error {
-	coming, err := people.ReadComing(tx.ReadTx, g, tx.Today())
+	coming, err := people.ReadComing(tx, g, tx.Today())
 	if err != nil {
 		return err
 	}
@@ -202,7 +202,7 @@ func readPlanned(tx *access.Scope, g attendance.Group, d *GroupPage) error {
 // personRows returns one page of the given users, sorted by name. next is the id after which the next page starts, or
 // 0.
 func personRows(tx *access.Scope, ids []uint64, after uint64) (rows []ui.Person, next uint64, err error) {
-	users, next, err := people.ByName(tx.ReadTx, ids, after, store.MaxPage)
+	users, next, err := people.ByName(tx, ids, after, store.MaxPage)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -383,7 +383,7 @@ func readJoin(
 		if err != nil || g.Kind != attendance.Class || b.AsTeachers {
 			return err
 		}
-		pupils, err := people.InOtherClasses(tx.ReadTx, b.Users, g.ID, b.Since)
+		pupils, err := people.InOtherClasses(tx, b.Users, g.ID, b.Since)
 		if err != nil {
 			return err
 		}
@@ -462,7 +462,7 @@ func matchPeople(tx *access.Scope, picked []uint64, lines []string) (m matches, 
 		}
 		match := Match{Line: line, More: more}
 		for _, u := range found {
-			class, err := schoolday.ClassOf(tx.ReadTx, u.ID)
+			class, err := schoolday.ClassOf(tx, u.ID)
 			if err != nil {
 				return m, err
 			}

@@ -41,7 +41,7 @@ func (s *Pages) adminHomeRoutes() []auth.Route {
 // records lessons.
 func adminHomeMenu(tx *access.Scope) []ui.MenuGroup {
 	groups := page.MenuOf(page.AdminTab, false)
-	page.DropUnoffered(tx.ReadTx, groups)
+	page.DropUnoffered(tx, groups)
 	isEmptyJournal := func(x ui.HubItem) bool { return x == page.JournalItem && !tx.HasLessons() }
 	for i, g := range groups {
 		groups[i].Items = slices.DeleteFunc(g.Items, isEmptyJournal)
@@ -55,7 +55,7 @@ func (s *Pages) readAdminHome(r *page.Request, d *AdminHome) error {
 	// after the transaction.
 	t := s.DeskPages.NewContactStatuses(r)
 	err := r.ReadLive(&d.Live, func(tx *access.Scope, _ attendance.Day) (err error) {
-		d.Menu, d.HasNewRules = adminHomeMenu(tx), recap.HasNewRules(tx.ReadTx)
+		d.Menu, d.HasNewRules = adminHomeMenu(tx), recap.HasNewRules(tx)
 		if d.Asks, err = s.RollCallPages.ReadAsks(r, tx); err != nil {
 			return err
 		}
@@ -172,13 +172,13 @@ func (s *Pages) readSchoolToday(tx *access.Scope, d *AdminHome) error {
 
 // readTrialOffer reads whether the administrator's start page should ask for a trial message.
 func (s *Pages) readTrialOffer(tx *access.Scope, d *AdminHome) (err error) {
-	d.NeedsTrial, err = notices.NeedsTrial(tx.ReadTx, s.ItemKeys)
+	d.NeedsTrial, err = notices.NeedsTrial(tx, s.ItemKeys)
 	return err
 }
 
 // askAboutCheckIns reads whether the administrator has yet to choose where members may check in.
 func askAboutCheckIns(tx *access.Scope, d *AdminHome) error {
-	way, err := home.Read(tx.ReadTx, tx.Hosting())
+	way, err := home.Read(tx, tx.Hosting())
 	if err != nil {
 		return err
 	}

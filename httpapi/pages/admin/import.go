@@ -64,7 +64,7 @@ func (s *Pages) readImport(r *page.Request, d *Import) error {
 		if err != nil {
 			return err
 		}
-		d.On, d.HasGate = cmp.Or(d.On, max(today, year.FirstDay).String()), settings.Gate.IsOn(tx.ReadTx)
+		d.On, d.HasGate = cmp.Or(d.On, max(today, year.FirstDay).String()), settings.Gate.IsOn(tx)
 		return nil
 	}); err != nil {
 		return err
@@ -166,7 +166,7 @@ func (s *Pages) readImportJob(r *page.Request, d *ImportJob) error {
 func (s *Pages) readImported(r *page.Request, job jobs.Job, result roster.Result, d *ImportJob) error {
 	var live ui.Live
 	if err := r.ReadLive(&live, func(tx *access.Scope, _ attendance.Day) error {
-		owner, err := tx.User(job.Owner)
+		owner, err := tx.Profile(job.Owner)
 		if err != nil {
 			return err
 		}
@@ -216,7 +216,7 @@ func (s *Pages) confirmImport(r *page.Request, in *page.Form, _ *ImportJob) (pag
 // hasGate reports whether the school's pupils check in at a gate. Only such a school uses cards.
 func hasGate(r *page.Request) (has bool, err error) {
 	err = r.ReadState(func(tx *access.Scope) error {
-		has = settings.Gate.IsOn(tx.ReadTx)
+		has = settings.Gate.IsOn(tx)
 		return nil
 	})
 	return has, err

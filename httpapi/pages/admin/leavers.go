@@ -18,7 +18,7 @@ import (
 // ReadDepartureUndo returns the button that undoes the latest departure of a user, and when that was entered. Both are
 // zero if there is nothing to undo.
 func ReadDepartureUndo(tx *access.Scope, user uint64) (ui.Undo, time.Time, error) {
-	act, err := people.LatestDeparture(tx.ReadTx, user)
+	act, err := people.LatestDeparture(tx, user)
 	if err != nil || act.ID == 0 {
 		return ui.Undo{}, time.Time{}, err
 	}

@@ -33,7 +33,7 @@ func (s *Pages) letterheadRoutes() []auth.Route {
 
 func readLetterheadPage(r *page.Request, d *LetterheadPage) error {
 	return r.ReadState(func(tx *access.Scope) error {
-		l, err := letterhead.Get(tx.ReadTx)
+		l, err := letterhead.Get(tx)
 		if err != nil {
 			return err
 		}

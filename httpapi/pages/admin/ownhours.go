@@ -139,7 +139,7 @@ func findOwners(tx *access.Scope, filter people.UserFilter, d *OtherHours) error
 	}
 	d.MoreFound = next != 0
 	for _, u := range found {
-		class, err := schoolday.ClassOf(tx.ReadTx, u.ID)
+		class, err := schoolday.ClassOf(tx, u.ID)
 		if err != nil {
 			return err
 		}

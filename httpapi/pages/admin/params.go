@@ -67,7 +67,7 @@ func (s *Pages) readParams(r *page.Request, d *Params) (err error) {
 		d.Units = append(d.Units, unit.Name)
 	}
 	return r.ReadState(func(tx *access.Scope) error {
-		present := settings.Read(tx.ReadTx, tx.Now())
+		present := settings.Read(tx, tx.Now())
 		d.Now, d.Held = page.Zone(present.Zone).Local(tx.Now()), present.IsHeld
 		d.Counting = page.FirstCounted(tx.Params())
 		if d.Seen == "" {
@@ -80,14 +80,14 @@ func (s *Pages) readParams(r *page.Request, d *Params) (err error) {
 				d.Settings = append(d.Settings, uiSetting(setting, present, typed))
 			}
 		}
-		return describeRetention(tx.ReadTx, tx.Today(), d)
+		return describeRetention(tx, tx.Today(), d)
 	})
 }
 
 // isOnForm reports whether the form shows a setting. The check-out switch needs a gate, unless the user has changed it.
 func isOnForm(tx *access.Scope, s settings.Setting, typed map[string]settings.Value) bool {
 	_, isTyped := typed[s.Name]
-	return !s.IsReadOnly() && (s.Switch != settings.CheckOut || isTyped || settings.Gate.IsOn(tx.ReadTx))
+	return !s.IsReadOnly() && (s.Switch != settings.CheckOut || isTyped || settings.Gate.IsOn(tx))
 }
 
 // dailySwitches decide which pages the school uses every day. The form shows them first, and folds the other settings.
@@ -262,18 +262,18 @@ func setSwitch[T any](s settings.Switch, path string) page.Action[T] {
 
 // readOffers reads the switches to suggest: those that are off, would have an effect, and have no answer yet.
 func (s *Pages) readOffers(tx *access.Scope, d *AdminHome) error {
-	answered, err := checklist.Aside(tx.ReadTx)
+	answered, err := checklist.Aside(tx)
 	if err != nil {
 		return err
 	}
-	canSendKeys, err := notices.CanSendKeys(tx.ReadTx, s.ItemKeys, s.Hosting)
+	canSendKeys, err := notices.CanSendKeys(tx, s.ItemKeys, s.Hosting)
 	if err != nil {
 		return err
 	}
 
 	for _, offered := range settings.Offered {
 		hasEffect := offered != settings.GuardianKeys || canSendKeys
-		if hasEffect && !offered.IsOn(tx.ReadTx) && !slices.Contains(answered, offered.Name) {
+		if hasEffect && !offered.IsOn(tx) && !slices.Contains(answered, offered.Name) {
 			d.Offers = append(d.Offers, ui.Link{Name: offered.Name, Href: switchPath(offered)})
 		}
 	}

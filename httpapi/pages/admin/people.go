@@ -60,7 +60,7 @@ func readNewPerson(r *page.Request, d *NewPerson) error {
 		d.Edit = PersonFields(attendance.User{Role: cmp.Or(role, attendance.Student)})
 	}
 	return r.ReadState(func(tx *access.Scope) (err error) {
-		d.HasGate = settings.Gate.IsOn(tx.ReadTx)
+		d.HasGate = settings.Gate.IsOn(tx)
 		if d.Classes, err = classChoices(tx, d.Values.Get("class")); err != nil {
 			return err
 		}
@@ -100,7 +100,7 @@ func (s *Pages) createUser(r *page.Request, in *page.Form, d *NewPerson) (page.N
 	if err := account.RefuseGuessable(r, password, b); err != nil {
 		return nil, err
 	}
-	if err := r.ReadState(func(tx *access.Scope) error { return people.CheckNewcomer(tx.ReadTx, b) }); err != nil {
+	if err := r.ReadState(func(tx *access.Scope) error { return people.CheckNewcomer(tx, b) }); err != nil {
 		return nil, WithOwner(r, &d.PersonForm, err)
 	}
 	if in.Get(namesakeField) == "ask" {

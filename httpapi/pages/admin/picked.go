@@ -15,7 +15,6 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -68,9 +67,9 @@ func (s *Pages) actOnPicked(r *page.Request, in *page.Form, _ *People) (page.Nex
 }
 
 // readSelected reads the people with the ids in d.IDs into d. pick decides who is included, and who is skipped.
-func readSelected(r *page.Request, pick func(*store.ReadTx, []uint64) (people.Picked, error), d *devices.Picked) error {
+func readSelected(r *page.Request, pick func(*access.Scope, []uint64) (people.Picked, error), d *devices.Picked) error {
 	return r.ReadState(func(tx *access.Scope) error {
-		picked, err := pick(tx.ReadTx, d.IDs)
+		picked, err := pick(tx, d.IDs)
 		if err != nil {
 			return err
 		}

@@ -42,7 +42,7 @@ func readPlaces(r *page.Request, d *Places) error {
 		if !tx.IsHeld() {
 			d.Days = fmt.Sprint(tx.Params().LocationDays())
 		}
-		way, err := home.Read(tx.ReadTx, r.Hosting())
+		way, err := home.Read(tx, r.Hosting())
 		if err != nil {
 			return err
 		}

@@ -114,7 +114,7 @@ func readPromotion(r *page.Request, d *Promotion) error {
 
 // offerUnfinished fills the form with the rest of an interrupted promotion.
 func offerUnfinished(tx *access.Scope, rest people.Promotions, d *Promotion) error {
-	repeaters, err := people.PickActive(tx.ReadTx, rest.Except)
+	repeaters, err := people.PickActive(tx, rest.Except)
 	if err != nil {
 		return err
 	}

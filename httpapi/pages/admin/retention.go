@@ -6,7 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/settings"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // The school chooses how long it keeps attendance records and the coordinates of check-ins. This file shows on the
@@ -14,7 +14,7 @@ import (
 
 // describeRetention adds to the settings page the first day whose records are kept, the date of an announced deletion,
 // the day of the oldest stored event, and whether the school must choose how long to keep its data.
-func describeRetention(tx *store.ReadTx, today attendance.Day, d *Params) error {
+func describeRetention(tx structure.Reader, today attendance.Day, d *Params) error {
 	first := tx.Params().FirstKeptDay(today)
 	d.FirstKept = first.Time()
 	if announced := tx.Retention(); announced.Before == first {

@@ -69,7 +69,7 @@ func readSchoolTime(r *page.Request, d *SchoolTime) error {
 
 	return r.ReadState(func(tx *access.Scope) error {
 		site, errSite := tx.SiteFacts(attendance.Always())
-		bells, errBells := lessons.ReadBells(tx.ReadTx)
+		bells, errBells := lessons.ReadBells(tx)
 		if err := cmp.Or(errSite, errBells); err != nil {
 			return err
 		}

@@ -83,7 +83,7 @@ func (s *Pages) FillSlips(r *page.Request, d *Slips, classes ...[]Slip) error {
 // addressSlips sets the web addresses that the slips show. If a tunnel makes the school reachable from the internet,
 // the slips still show the address in the school's network, because a check-in through the tunnel counts as remote.
 func (s *Pages) addressSlips(r *auth.Request, tx *access.Scope, d *Slips) error {
-	way, err := home.Read(tx.ReadTx, tx.Hosting())
+	way, err := home.Read(tx, tx.Hosting())
 	if err != nil {
 		return err
 	}

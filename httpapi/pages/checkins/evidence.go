@@ -117,7 +117,7 @@ func flaggedPeople(tx *access.Scope, found []attendance.Record, label ui.Label) 
 			continue
 		}
 		if _, listed := position[row.User]; !listed {
-			class, errClass := schoolday.ClassOf(tx.ReadTx, row.User)
+			class, errClass := schoolday.ClassOf(tx, row.User)
 			session, err := tx.Running(row.User, found[i].At)
 			if err := errors.Join(errClass, err); err != nil {
 				return nil, err
@@ -150,7 +150,7 @@ func (s *Pages) readSkipping(tx *access.Scope) (atRollCall, lost []Doubt, err er
 			continue
 		}
 		member := schoolday.TodayView(tx, *m)
-		if member.Evidence, err = schoolday.EvidenceAt(tx.ReadTx, m.Arrival); err != nil {
+		if member.Evidence, err = schoolday.EvidenceAt(tx, m.Arrival); err != nil {
 			return nil, nil, err
 		}
 

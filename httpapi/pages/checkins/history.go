@@ -107,7 +107,7 @@ func readOwnRecords(tx *access.Scope, before store.Cursor, d *History) error {
 		return err
 	}
 	// Add the check-ins from this page's time range that still wait for a review.
-	page, err = withClaims(tx, page, next.Time(), cmp.Or(before.Time(), attendance.MaxMillis))
+	page, err = register.WithClaims(tx, tx.Viewer.ID, page, next.Time(), cmp.Or(before.Time(), attendance.MaxMillis))
 	if err != nil {
 		return err
 	}

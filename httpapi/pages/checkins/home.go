@@ -1,7 +1,6 @@
 package checkins
 
 import (
-	"cmp"
 	"errors"
 	"net/http"
 	"slices"
@@ -18,7 +17,6 @@ import (
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
-	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -65,7 +63,7 @@ func (s *Pages) readHome(r *page.Request, d *Home) (err error) {
 	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
 		d.HasArea = len(tx.Places()) > 0
 		// A check-in may need proof of being at school: a location, or the code from the screen at the gate.
-		if d.NeedsProof, err = checkin.NeedsProof(tx.ReadTx, r.Caller); err != nil {
+		if d.NeedsProof, err = checkin.NeedsProof(tx, r.Caller); err != nil {
 			return err
 		}
 		if d.NeedsProof {
@@ -79,7 +77,7 @@ func (s *Pages) readHome(r *page.Request, d *Home) (err error) {
 				return err
 			}
 		}
-		d.Classes, err = schoolday.ClassesOf(tx.ReadTx, tx.Viewer.ID)
+		d.Classes, err = schoolday.ClassesOf(tx, tx.Viewer.ID)
 		return err
 	})
 	return err
@@ -193,7 +191,7 @@ func ownToday(r *page.Request, how cluster.Read) (d Today, err error) {
 		if err != nil {
 			return err
 		}
-		page, err := readCurrentRecords(tx, me, day)
+		page, err := register.CurrentRecords(tx, me, day, maxRows)
 		if err != nil {
 			return err
 		}
@@ -212,28 +210,6 @@ func ownToday(r *page.Request, how cluster.Read) (d Today, err error) {
 		return err
 	})
 	return d, err
-}
-
-// readCurrentRecords returns a person's check-ins of today and of the running session, newest first: the records, the
-// duplicates that count, and the check-ins that wait for review.
-func readCurrentRecords(tx *access.Scope, me register.Attendee, today attendance.Day) ([]attendance.Record, error) {
-	zone, s := tx.Params().Zone, me.Session
-	from, until := zone.Bounds(today.Only())
-	// A night session may have opened yesterday. Opens is the offset from the start at which check-ins begin to count.
-	if s.Number != 0 {
-		from = min(from, zone.At(s.Day, s.Start+s.Opens), cmp.Or(me.Mark().ArrivedAt, from))
-	}
-	first, _ := zone.Day(from)
-	page, _, err := tx.Attendances(store.Query{From: first, To: today, UserID: me.User.ID, Limit: maxRows})
-	if err != nil {
-		return nil, err
-	}
-	duplicates, err := me.CountedDuplicates(tx.ReadTx, from, until)
-	if err != nil {
-		return nil, err
-	}
-	page = slices.DeleteFunc(page, func(r attendance.Record) bool { return r.At < from })
-	return withClaims(tx, append(page, duplicates...), from, until)
 }
 
 // readOwnMark reads the caller's attendance code and hours of the running session.
@@ -255,30 +231,6 @@ func readOwnMark(tx *access.Scope, me register.Attendee, now attendance.Millis, 
 	if mark.ArrivedAt == 0 && now < f.Zone.At(s.Day, s.End) && leave.Excuse.Code == 0 {
 		d.LateFrom = f.Zone.At(s.Day, leave.LateFrom()).Time()
 	}
-}
-
-// withClaims adds the caller's open claims in [from, until) to page, and sorts it newest first. A claim is a check-in
-// that waits for review, such as one made offline. It is omitted if it would be a duplicate of a record in page.
-func withClaims(tx *access.Scope, page []attendance.Record, from, until attendance.Millis) ([]attendance.Record, error) {
-	claims, err := tx.Claims(tx.Viewer.ID, from, until)
-	if err != nil {
-		return nil, err
-	}
-	for _, c := range claims {
-		repeats := func(r attendance.Record) bool {
-			return r.Kind == c.Kind && r.At <= c.At && c.At-r.At < tx.Params().Window
-		}
-		if slices.ContainsFunc(page, repeats) {
-			continue
-		}
-		e, err := tx.Event(c.Seq)
-		if err != nil {
-			return nil, err
-		}
-		page = append(page, register.RowOf(e))
-	}
-	slices.SortStableFunc(page, func(a, b attendance.Record) int { return cmp.Compare(b.At, a.At) })
-	return page, nil
 }
 
 // pulsePart serves the line about the cluster's state that every page polls. An administrator's line also shows the

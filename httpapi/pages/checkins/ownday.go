@@ -23,7 +23,7 @@ func ReadOwnDay(r *page.Request, d *OwnDay) error {
 	}
 
 	err := r.ReadState(func(tx *access.Scope) (err error) {
-		d.IsKept = settings.StaffAttendance.IsOn(tx.ReadTx)
+		d.IsKept = settings.StaffAttendance.IsOn(tx)
 		if !d.IsKept {
 			return nil
 		}
@@ -32,7 +32,7 @@ func ReadOwnDay(r *page.Request, d *OwnDay) error {
 		}
 		offerCheckIn(today, d)
 		// The check-in needs evidence, such as a location, if the school requires it or expects it.
-		if d.NeedsEvidence, err = checkin.NeedsProof(tx.ReadTx, r.Caller); err != nil || d.NeedsEvidence {
+		if d.NeedsEvidence, err = checkin.NeedsProof(tx, r.Caller); err != nil || d.NeedsEvidence {
 			return err
 		}
 		d.NeedsEvidence, err = checkin.ExpectsEvidence(tx)
@@ -62,7 +62,7 @@ func readOwnRoll(tx *access.Scope, d *OwnDay) error {
 		return nil
 	}
 
-	seen, err := register.ReadSeen(tx.ReadTx, o)
+	seen, err := register.ReadSeen(tx, o)
 	if err != nil {
 		return err
 	}

@@ -22,7 +22,7 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *History) error {
 	if isCurrentMonth {
 		days = min(days.Since, tx.RecentDays().Since).Onwards()
 	}
-	all, err := tx.FactsAbout(tx.Viewer.ID, attendance.Always())
+	all, err := facts.Notes(tx, tx.Viewer.ID, attendance.Always())
 	if err != nil {
 		return err
 	}
@@ -30,13 +30,13 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *History) error {
 
 	d.Staff, d.MayRequest = &leave.OwnLeave{}, true
 	for _, f := range all {
-		n, ok := f.Content.(attendance.Note)
+		n, _ := f.Content.(attendance.Note)
 		isOpen, err := facts.Waits(tx, f, attendance.Always())
 		if err != nil {
 			return err
 		}
 		// Skip a note outside the listed days, except an undecided one in the current month.
-		if !ok || (n.Days().Within(days).IsEmpty() && !(isOpen && isCurrentMonth)) {
+		if n.Days().Within(days).IsEmpty() && !(isOpen && isCurrentMonth) {
 			continue
 		}
 		row, err := leave.RequestView(tx, f, paths.History)

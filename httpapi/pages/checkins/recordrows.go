@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages/page"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/checkin/area"
+	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
@@ -106,7 +107,7 @@ func (b checkInRows) node(name string) string {
 
 // addClass adds the person's class at the time of a check-in, or else the role.
 func (b checkInRows) addClass(row *CheckInRow, at attendance.Millis) error {
-	classes, err := register.ReadClasses(b.tx.ReadTx, row.User)
+	classes, err := register.ReadClasses(b.tx, row.User)
 	if err != nil {
 		return err
 	}
@@ -116,7 +117,7 @@ func (b checkInRows) addClass(row *CheckInRow, at attendance.Millis) error {
 		return nil
 	}
 
-	u, err := b.tx.User(row.User)
+	u, err := b.tx.Profile(row.User)
 	if errors.Is(err, store.ErrNotFound) {
 		return nil
 	}
@@ -166,15 +167,8 @@ func (b checkInRows) addDevice(row *CheckInRow, r attendance.Record) error {
 		return nil
 	}
 
-	token, err := b.tx.Token(r.Evidence.By.ID)
-	if errors.Is(err, store.ErrNotFound) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	row.Device = token.Name
-	return nil
+	row.Device, err = people.DeviceName(b.tx, r.Evidence.By.ID)
+	return err
 }
 
 // addLocation describes a check-in by a user. The distance and the accuracy come from the coordinates, so they need the

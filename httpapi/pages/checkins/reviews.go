@@ -79,7 +79,7 @@ func uiReviews(tx *access.Scope, list []checkin.Review) (rows []Review, err erro
 			return nil, err
 		}
 		if row.Phone { // A phone made the check-in offline.
-			if row.Others, err = checkin.Others(tx.ReadTx, pending); err != nil {
+			if row.Others, err = checkin.Others(tx, pending); err != nil {
 				return nil, err
 			}
 		}

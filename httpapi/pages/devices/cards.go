@@ -141,7 +141,7 @@ func readEnrolment(r *page.Request, d *Enrolment) error {
 			return nil
 		}
 
-		printed, enrolled, err := people.CountCards(tx.ReadTx)
+		printed, enrolled, err := people.CountCards(tx)
 		if err != nil {
 			return err
 		}
@@ -236,7 +236,7 @@ func (s *Pages) readCardOwner(r *page.Request, d *CardOwner) error {
 		}
 		d.More = found.More
 		for _, u := range found.Users {
-			class, err := schoolday.ClassOf(tx.ReadTx, u.ID)
+			class, err := schoolday.ClassOf(tx, u.ID)
 			if err != nil {
 				return err
 			}

@@ -19,6 +19,6 @@ type gateStateJSON struct {
 }
 
 func gateState(r *auth.Request, tx *access.Scope, common pairedJSON) (any, error) {
-	key, err := checkin.ScreenKey(tx.ReadTx, *r.Device)
+	key, err := checkin.ScreenKey(tx, *r.Device)
 	return gateStateJSON{common, r.Device.ID, key}, err
 }

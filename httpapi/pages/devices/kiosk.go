@@ -90,7 +90,7 @@ func (s *Pages) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON)
 	for _, group := range tx.OwnGroups() { // the kiosk of a group follows its schedule
 		f.Groups[group] = attendance.DaySet{days}
 	}
-	barcodes, err := people.AdmitsBarcodes(tx.ReadTx)
+	barcodes, err := people.AdmitsBarcodes(tx)
 	if err != nil {
 		return nil, err
 	}
@@ -119,7 +119,7 @@ func (s *Pages) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON)
 	return kioskStateJSON{
 		pairedJSON: common, Format: format, Departures: f.Departures(days, classes...),
 		BySchedule: true, Barcodes: barcodes,
-		School: resend.SchoolOf(tx.ReadTx), Epoch: tx.Meta().History(), FormerEpochs: former,
+		School: resend.SchoolOf(tx), Epoch: tx.Meta().History(), FormerEpochs: former,
 		RestoredAt: lost.RestoredAt(attendance.Span{Until: tx.Now()}),
 	}, nil
 }
@@ -210,12 +210,12 @@ func (s *Pages) checkInCard(r *auth.Request) error {
 
 // readCardReceipt returns the receipt for a decision, or nil if the kiosk must not keep the card.
 func readCardReceipt(tx *access.Scope, out attendance.Outcome) (body *cardReceiptJSON, _ error) {
-	receipt, ok, err := checkin.ReadReceipt(tx.ReadTx, out)
+	receipt, ok, err := checkin.ReadReceipt(tx, out)
 	if err != nil || !ok {
 		return nil, err
 	}
 	body = &cardReceiptJSON{Epoch: receipt.History, Seq: receipt.Seq, At: receipt.At, Holder: receipt.Holder}
-	body.School = resend.SchoolOf(tx.ReadTx)
+	body.School = resend.SchoolOf(tx)
 	if receipt.Kind != 0 {
 		body.Type = receipt.Kind.String()
 	}
@@ -237,7 +237,7 @@ func cardResultOf(tx *access.Scope, out attendance.Outcome) (result cardResultJS
 	if err != nil {
 		return result, err
 	}
-	classes, err := schoolday.ClassesOf(tx.ReadTx, p.User.ID)
+	classes, err := schoolday.ClassesOf(tx, p.User.ID)
 	if err != nil {
 		return result, err
 	}

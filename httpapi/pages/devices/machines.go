@@ -71,7 +71,7 @@ func (s *Pages) ReadMachineContacts(r *page.Request) (h MachineContacts) {
 
 // List returns the registered machines, and the unregistered ones that have contacted a node.
 func (h MachineContacts) List(tx *access.Scope) (d Machines, _ error) {
-	known, unknown, err := machines.List(tx.ReadTx, h.contacts)
+	known, unknown, err := machines.List(tx, h.contacts)
 	if err != nil {
 		return d, err
 	}
@@ -118,7 +118,10 @@ func (h MachineContacts) machine(tx *access.Scope, m machines.Machine) Machine {
 
 // readSharedPINs returns the first sets of users whose PINs differ only by leading zeros.
 func readSharedPINs(tx *access.Scope) (sets [][]PINHolder, err error) {
-	all := tx.SharedPINs()
+	all, err := people.SharedPINs(tx)
+	if err != nil {
+		return nil, err
+	}
 	for _, ids := range all[:min(len(all), maxListed)] {
 		var set []PINHolder
 		for _, id := range ids {
@@ -161,7 +164,7 @@ func (s *Pages) readMachine(r *page.Request, d *Bundle) error {
 	d.Busy = s.Machines.Busy(r.Context(), id)
 	heard := s.ReadMachineContacts(r)
 	return r.ReadState(func(tx *access.Scope) error {
-		m, err := machines.Find(tx.ReadTx, id)
+		m, err := machines.Find(tx, id)
 		if err != nil {
 			return err
 		}

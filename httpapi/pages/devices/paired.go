@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // Three kinds of device are browsers without a user: a kiosk reads cards, a gate screen shows a code for phones to
@@ -145,7 +145,7 @@ func (s *Pages) pair(r *page.Request, in *page.Form, d *Pairing) (page.Next, err
 // assigned to a person, so a school without one skips it.
 func (s *Pages) toFirstPageOfKiosk(r *page.Request) error {
 	var enrolled int
-	_, err := s.People.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
+	err := s.ReadStructure(r.Context(), cluster.Read{}, func(tx structure.Reader) (err error) {
 		_, enrolled, err = people.CountCards(tx)
 		return err
 	})

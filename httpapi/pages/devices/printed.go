@@ -199,7 +199,7 @@ func readBarcodes(r *page.Request, d *Barcodes) error {
 		return nil
 	}
 	return r.ReadState(func(tx *access.Scope) (err error) {
-		d.Admitted, err = people.AdmitsBarcodes(tx.ReadTx)
+		d.Admitted, err = people.AdmitsBarcodes(tx)
 		return err
 	})
 }

@@ -35,7 +35,7 @@ func readReissue(r *page.Request, d *Reissue) error {
 			return err
 		}
 		d.Pupil, d.Day = page.PersonView(u), tx.Today().String()
-		d.HasGate, d.HasChip = settings.Gate.IsOn(tx.ReadTx), u.Card != ""
+		d.HasGate, d.HasChip = settings.Gate.IsOn(tx), u.Card != ""
 		return nil
 	})
 	if err != nil || u.PrintedCard == "" {

@@ -89,7 +89,7 @@ func PrintoutOf(
 	}
 
 	// The printout of all groups misses pupils who are in no group, so count them for a warning.
-	classless, err := people.WithoutClass(tx.ReadTx, tx.Today())
+	classless, err := people.WithoutClass(tx)
 	if err != nil {
 		return p, err
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -60,7 +61,7 @@ func (s *Pages) readTokens(r *page.Request, d *Tokens) error {
 		if err := readTokenForm(tx, page.LangOf(r.Request), d); err != nil {
 			return 0, err
 		}
-		tokens, next, err := people.Tokens(tx.ReadTx, after, input.DefaultLimit)
+		tokens, next, err := people.Tokens(tx, after, input.DefaultLimit)
 		if err != nil {
 			return 0, err
 		}
@@ -72,7 +73,7 @@ func (s *Pages) readTokens(r *page.Request, d *Tokens) error {
 			}
 			row := TokenView(tx, t, heard.Times)
 			row.LacksCertificate = certificates[t.ID].IsMissing && !row.Revoked && !row.Unpaired
-			if err := addTokenNames(tx.ReadTx, t, &row); err != nil {
+			if err := addTokenNames(tx, t, &row); err != nil {
 				return 0, err
 			}
 			d.Rows = append(d.Rows, row)
@@ -84,12 +85,12 @@ func (s *Pages) readTokens(r *page.Request, d *Tokens) error {
 // readTokenForm fills the form for a new token with the groups to choose from. It proposes a name only for a school's
 // first kiosk, because further kiosks need names that tell them apart.
 func readTokenForm(tx *access.Scope, lang ui.Lang, d *Tokens) error {
-	active, err := people.ActiveTokens(tx.ReadTx)
+	active, err := people.ActiveTokens(tx)
 	if err != nil {
 		return err
 	}
 	hasDevice := slices.ContainsFunc(active, people.TakesCheckIns)
-	d.UsesGate = settings.Gate.IsOn(tx.ReadTx) || hasDevice
+	d.UsesGate = settings.Gate.IsOn(tx) || hasDevice
 	if d.Scope == "kiosk" && d.Name == "" && !hasDevice {
 		d.Name = lang.Text("tokens.name.first")
 	}
@@ -120,7 +121,7 @@ func TokenView(tx *access.Scope, t attendance.Token, heard activity.Heard) Token
 	return row
 }
 
-func addTokenNames(tx *store.ReadTx, t attendance.Token, row *Token) (err error) {
+func addTokenNames(tx structure.Reader, t attendance.Token, row *Token) (err error) {
 	if row.Owner, err = page.NamesOf(tx)(t.Owner); err != nil {
 		return err
 	}

@@ -162,7 +162,7 @@ func (s *Pages) readChildPage(r *page.Request, d *FamilyChild) error {
 			return err
 		}
 		// Offer a message at each arrival if the school records arrivals at its entrance, or so that it can be stopped.
-		d.OffersArrivals = offer.IsOpen && (offer.IsChosen || settings.Gate.IsOn(tx.ReadTx))
+		d.OffersArrivals = offer.IsOpen && (offer.IsChosen || settings.Gate.IsOn(tx))
 		d.GetsArrivals = offer.IsChosen
 		if !child.Days.Has(day) {
 			day = tx.Today()
@@ -194,7 +194,7 @@ func (s *Pages) readSiblings(r *page.Request, d *FamilyChild) error {
 
 // readChildsYear reads a child's leave requests, the calendar of day's month, and the current semester's totals.
 func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *FamilyChild) error {
-	limits, err := risk.ReadLimits(tx.ReadTx)
+	limits, err := risk.ReadLimits(tx)
 	if err != nil {
 		return err
 	}

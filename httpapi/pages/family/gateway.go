@@ -40,11 +40,11 @@ func (s *Pages) readGateway(r *page.Request, d *Gateway) error {
 	var stored notices.Settings
 	var load notices.Load
 	err := r.ReadState(func(tx *access.Scope) (err error) {
-		d.HasGate = settings.Gate.IsOn(tx.ReadTx)
-		if load, err = notices.ReadLoad(tx.ReadTx); err != nil {
+		d.HasGate = settings.Gate.IsOn(tx)
+		if load, err = notices.ReadLoad(tx); err != nil {
 			return err
 		}
-		stored, err = notices.StoredSettings(tx.ReadTx, s.ItemKeys)
+		stored, err = notices.StoredSettings(tx, s.ItemKeys)
 		if err != nil {
 			return err
 		}

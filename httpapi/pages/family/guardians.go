@@ -46,7 +46,7 @@ func (s *Pages) readGuardians(tx *access.Scope, d *GuardiansPage) (err error) {
 	if d.Guardians, err = frontdesk.GuardiansView(tx, d.User); err != nil {
 		return err
 	}
-	u, err := tx.User(d.User)
+	u, err := tx.Profile(d.User)
 	if err != nil {
 		return err
 	}
@@ -128,7 +128,7 @@ func uiSibling(tx *access.Scope, other facts.SharedNumber) (Sibling, error) {
 
 		row.Class = g.Name
 		for _, teacher := range tx.PeopleOf(id, store.Responsible) {
-			u, err := tx.User(teacher)
+			u, err := tx.Profile(teacher)
 			if err != nil {
 				return row, err
 			}
@@ -145,7 +145,7 @@ func uiSibling(tx *access.Scope, other facts.SharedNumber) (Sibling, error) {
 func (s *Pages) addQuestion(tx *access.Scope, d *GuardiansPage) error {
 	b, errRows := s.DeskPages.NewRows(tx, tx.Today(), "")
 	members, errMembers := register.ReadMembers(tx, []uint64{d.User})
-	class, err := schoolday.ClassOf(tx.ReadTx, d.User)
+	class, err := schoolday.ClassOf(tx, d.User)
 	if err := cmp.Or(errRows, errMembers, err); err != nil || len(members) == 0 {
 		return err
 	}

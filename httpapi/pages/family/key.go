@@ -13,7 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/parents/link"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // A guardian who has lost the slip with the link can enter a phone number instead. hadir then sends a one-time key to
@@ -38,7 +38,7 @@ func (s *Pages) askKeyPage() page.Page[FamilyAsk] {
 }
 
 func (s *Pages) offersKeys(r *auth.Request) (isOffered bool, err error) {
-	_, err = s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
+	err = s.ReadStructure(r.Context(), cluster.Read{}, func(tx structure.Reader) (err error) {
 		isOffered, err = notices.OffersKeys(tx, s.ItemKeys, s.Hosting)
 		return err
 	})

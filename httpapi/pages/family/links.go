@@ -77,7 +77,7 @@ func (s *Pages) FillLinks(r *page.Request, sel people.Selection, d *GuardianLink
 		if err != nil {
 			return err
 		}
-		if way, err = home.Read(tx.ReadTx, tx.Hosting()); err != nil {
+		if way, err = home.Read(tx, tx.Hosting()); err != nil {
 			return err
 		}
 		if d.Printout, err = devices.PrintoutOf(tx, sel, all, paths.Links, paths.AllLinks); err != nil {
@@ -143,7 +143,7 @@ func selectedPupils(tx *access.Scope, sel people.Selection) (groups []people.Com
 	for i := range groups {
 		groups[i].People = groups[i].Pupils()
 	}
-	unlinked, err = people.WithoutLink(tx.ReadTx, groups...)
+	unlinked, err = people.WithoutLink(tx, groups...)
 	return groups, unlinked, err
 }
 

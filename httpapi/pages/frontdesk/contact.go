@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/pages/schoolday"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/ui"
@@ -124,10 +125,7 @@ func (b Rows) Rolls(all ...register.Roll) (lists []Roll, err error) {
 
 // GuardiansView returns the guardians of a pupil, or a problem unless the caller may see them.
 func GuardiansView(tx *access.Scope, pupil uint64) (all []ui.Guardian, err error) {
-	if err := tx.NeedGuardians(pupil); err != nil {
-		return nil, err
-	}
-	stored, err := tx.Guardians(pupil)
+	stored, err := facts.Guardians(tx, pupil)
 	if err != nil {
 		return nil, err
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/register"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/undo"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -148,7 +148,7 @@ func (b Rows) search(rolls []register.Roll, d *DeskBoard) error {
 // foundRow returns a search result, with the one button that fits the person's state. The name links to the person's
 // page, which has the other actions.
 func (b Rows) foundRow(m register.Member) (Pupil, error) {
-	class, err := schoolday.ClassOf(b.Tx.ReadTx, m.ID)
+	class, err := schoolday.ClassOf(b.Tx, m.ID)
 	if err != nil {
 		return Pupil{}, err
 	}
@@ -202,7 +202,7 @@ func (s *Pages) readInside(r *page.Request, d *Inside) error {
 		}
 		// People who belong to no group may be in the building, too.
 		var rest register.Roll
-		unlisted, err := register.OnNoRoll(tx.ReadTx, slices.Concat(classes, others), day, b.queued)
+		unlisted, err := register.OnNoRoll(tx, slices.Concat(classes, others), day, b.queued)
 		if err != nil {
 			return err
 		}
@@ -221,7 +221,7 @@ func (s *Pages) readInside(r *page.Request, d *Inside) error {
 
 				listed[m.ID] = true
 				// To help find the person, show where a teacher last marked them present, and when they were missed.
-				seen, err := register.ReadSeen(tx.ReadTx, where.Tick)
+				seen, err := register.ReadSeen(tx, where.Tick)
 				if err != nil {
 					return err
 				}
@@ -253,11 +253,8 @@ func (s *Pages) readInside(r *page.Request, d *Inside) error {
 // EntryUndo returns the button that undoes an entry about one person. An entry that came with a roll call or with leave
 // for a group gets none, because the button would take back the entries about all the others, too.
 func EntryUndo(tx *access.Scope, seq uint64) (ui.Undo, error) {
-	act, err := tx.ActOf(seq)
-	if errors.Is(err, store.ErrNotFound) {
-		return ui.Undo{}, nil
-	}
-	if err != nil || act.Kind != attendance.EntryAct {
+	isEntry, err := undo.IsEntry(tx, seq)
+	if err != nil || !isEntry {
 		return ui.Undo{}, err
 	}
 	return page.UndoButton(tx, seq, "")

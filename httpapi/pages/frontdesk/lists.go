@@ -208,7 +208,7 @@ func (b Rows) readActions(l deskList, d *DeskBoard) error {
 		isOpen := schoolday.HasRequest(*m.Member) || m.Skipping() || b.Where(*m.Member).IsAwaited()
 		if !isOpen {
 			var err error
-			if isOpen, err = notices.HasFailedSentHome(b.Tx.ReadTx, m.ID, m.Session.Day); err != nil {
+			if isOpen, err = notices.HasFailedSentHome(b.Tx, m.ID, m.Session.Day); err != nil {
 				return err
 			}
 		}

@@ -67,7 +67,7 @@ func (s *Pages) readNoticeLine(r *page.Request, statuses *ContactStatuses) (line
 	read := func(report *notices.Report) error {
 		_, err := r.Read(r.Latest(), func(tx *access.Scope) (err error) {
 			line.HasGateway = s.hasGateway(tx)
-			settings, err = notices.StoredSettings(tx.ReadTx, s.ItemKeys)
+			settings, err = notices.StoredSettings(tx, s.ItemKeys)
 			if err != nil && !errors.Is(err, items.ErrSealed) {
 				return err
 			}
@@ -115,7 +115,7 @@ func (s *Pages) readNotices(r *page.Request, d *Notices) error {
 	statuses := s.NewContactStatuses(r)
 	report, lists := statuses.report(), r.ReadLongLists(paths.Notices)
 	err := r.ReadState(func(tx *access.Scope) error {
-		settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
+		settings, err := notices.StoredSettings(tx, s.ItemKeys)
 		if err != nil && !errors.Is(err, items.ErrSealed) {
 			return err
 		}
@@ -123,7 +123,7 @@ func (s *Pages) readNotices(r *page.Request, d *Notices) error {
 		if err != nil {
 			return err
 		}
-		if err := notices.AddNames(tx.ReadTx, all); err != nil {
+		if err := notices.AddNames(tx, all); err != nil {
 			return err
 		}
 		d.NoticeCounts, d.Now = CountNotices(all), page.Zone(tx.Params().Zone).Local(tx.Now())
@@ -267,7 +267,7 @@ func readUnreachable(tx *access.Scope, classes []register.Roll, d *Notices) erro
 	for _, roll := range classes {
 		class := PupilsOfClass{Group: roll.Group.ID, Class: roll.Group.Name}
 		for _, m := range roll.Members {
-			has, errPhone := notices.HasPhone(tx.ReadTx, m.ID)
+			has, errPhone := notices.HasPhone(tx, m.ID)
 			tells, err := tx.TellsParents(m.ID)
 			if err := errors.Join(errPhone, err); err != nil {
 				return err

@@ -43,12 +43,12 @@ func (s *Pages) NewRows(tx *access.Scope, day attendance.Day, back string) (Rows
 	if err != nil {
 		return Rows{}, err
 	}
-	settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
+	settings, err := notices.StoredSettings(tx, s.ItemKeys)
 	// If this node cannot decrypt the settings, the default language applies.
 	if err != nil && !errors.Is(err, items.ErrSealed) {
 		return Rows{}, err
 	}
-	queued, err := s.CheckIns.Waiting(tx.ReadTx, since, tx.Params().Zone.Start(day+1))
+	queued, err := s.CheckIns.Waiting(tx, since, tx.Params().Zone.Start(day+1))
 	return Rows{Tx: tx, day: day, since: since, back: back, queued: queued, messages: settings}, err
 }
 
@@ -60,11 +60,11 @@ func (b Rows) Pupil(m register.Member, entered []attendance.Fact) (p Pupil, err 
 		Member: schoolday.TodayView(b.Tx, m), Queued: zone.Local(b.queued[m.ID].At),
 		Subject: Subject{User: m.ID, Date: day.String(), Back: b.back},
 	}
-	if p.Evidence, err = schoolday.EvidenceAt(b.Tx.ReadTx, m.Arrival); err != nil {
+	if p.Evidence, err = schoolday.EvidenceAt(b.Tx, m.Arrival); err != nil {
 		return p, err
 	}
 	if m.SentHomeAt != 0 {
-		if p.IsHomeUntold, err = notices.HasFailedSentHome(b.Tx.ReadTx, m.ID, day); err != nil {
+		if p.IsHomeUntold, err = notices.HasFailedSentHome(b.Tx, m.ID, day); err != nil {
 			return p, err
 		}
 	}

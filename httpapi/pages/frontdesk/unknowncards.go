@@ -1,7 +1,6 @@
 package frontdesk
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -16,28 +15,12 @@ import (
 // readUnknownCards lists the badges (cards or PINs) that were used at a device but belong to no user, each with its
 // first check-in. It covers today, and a night session that is still running.
 func (b Rows) readUnknownCards(cards *people.FormerCards, d *DeskBoard) error {
-	// Collect the event number of each badge's first check-in, unless the badge has been assigned to a user since.
-	var firsts []uint64
-	seen := make(map[attendance.Identifier]bool)
-	for day, _ := b.Tx.Params().Zone.Day(b.since); day <= b.day; day++ {
-		for badge, seq := range b.Tx.UnknownBadges(day, attendance.Identifier{}) {
-			if seen[badge] {
-				continue
-			}
-			e, errEvent := b.Tx.Event(seq)
-			user, err := b.Tx.HolderID(badge)
-			if err := cmp.Or(errEvent, err); err != nil {
-				return err
-			}
-			if tap, _ := e.Detail.(attendance.Tap); user == 0 && tap.At >= b.since {
-				seen[badge] = true
-				firsts = append(firsts, seq)
-			}
-		}
+	firsts, err := people.UnknownBadges(b.Tx, b.since, b.day)
+	if err != nil {
+		return err
 	}
 	// Show the newest badges first, as many as the list has room for.
 	d.AllCards = len(firsts)
-	slices.Sort(firsts)
 	for _, seq := range slices.Backward(firsts[max(0, len(firsts)-maxRowsOf(d)):]) {
 		row, _, err := ReadUnknownCard(b.Tx, cards, seq)
 		if err != nil {
@@ -56,17 +39,17 @@ func ReadUnknownCard(
 	if err != nil {
 		return row, badge, err
 	}
-	device, err := tx.Token(sender)
+	device, err := people.DeviceName(tx, sender)
 	if err != nil {
 		return UnknownCard{}, attendance.Identifier{}, err
 	}
-	former, err := cards.Holder(tx.ReadTx, tap.Badge)
+	former, err := cards.Holder(tx, tap.Badge)
 	if err != nil {
 		return UnknownCard{}, attendance.Identifier{}, err
 	}
 
 	at := page.Zone(tx.Params().Zone).Local(tap.At)
-	row = UnknownCard{Seq: seq, Badge: BadgeView(tap.Badge), At: at, Device: device.Name, IsReplaced: former.ID != 0}
+	row = UnknownCard{Seq: seq, Badge: BadgeView(tap.Badge), At: at, Device: device, IsReplaced: former.ID != 0}
 	if former.Role == attendance.Student {
 		row.Former = tx.NameInSchool(former.ID, former.Name)
 	}

@@ -159,7 +159,7 @@ func teacherBoxes(
 		if !schoolday.MayExcuse(tx, id, day) || slices.Contains(tx.GroupsOf(id, store.Member), group) {
 			continue
 		}
-		u, err := tx.User(id)
+		u, err := tx.Profile(id)
 		if err != nil {
 			return nil, err
 		}
@@ -194,7 +194,7 @@ func readNewBatch(r *page.Request, d *NewBatch) error {
 		}
 		grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 		for _, g := range groups {
-			members, err := people.ActiveMembers(tx.ReadTx, g.ID)
+			members, err := people.ActiveMembers(tx, g.ID)
 			if err != nil {
 				return err
 			}
@@ -426,13 +426,12 @@ func readBatchPeople(tx *access.Scope, b facts.Batch, lists *page.LongLists, d *
 
 // otherLeave returns the approved notes of a person that share a day with the given note.
 func otherLeave(tx *access.Scope, note attendance.Fact) (others []schoolday.Note, err error) {
-	all, err := tx.FactsAbout(note.Subject(), note.Days())
+	all, err := facts.Notes(tx, note.Subject(), note.Days())
 	if err != nil {
 		return nil, err
 	}
 	for _, f := range all {
-		isOther := f.Kind() == attendance.NoteFact && f.ID != note.ID
-		if isOther && attendance.SetsCodes(f.Content) && facts.Sees(tx, f) {
+		if f.ID != note.ID && attendance.SetsCodes(f.Content) {
 			others = append(others, schoolday.PlainNote(tx, f))
 		}
 	}

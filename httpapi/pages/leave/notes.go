@@ -34,7 +34,7 @@ func NoteView(tx *access.Scope, f attendance.Fact, back string) (schoolday.Note,
 	}
 	// The guardians were to get a confirmation of their request. Warn if that message has failed.
 	if n.Announced && (n.State == attendance.Requested || n.State == attendance.Approved) {
-		if note.Unconfirmed, err = notices.HasFailedConfirmation(tx.ReadTx, n.UserID, n.Origin(f.ID)); err != nil {
+		if note.Unconfirmed, err = notices.HasFailedConfirmation(tx, n.UserID, n.Origin(f.ID)); err != nil {
 			return note, err
 		}
 	}
@@ -93,7 +93,7 @@ func isOfPresent(tx *access.Scope, user uint64, at attendance.Millis) (bool, err
 func NotesView(
 	tx *access.Scope, user uint64, days attendance.DayRange, back string,
 ) (notes []schoolday.Note, err error) {
-	all, err := tx.FactsAbout(user, attendance.Always())
+	all, err := facts.Notes(tx, user, attendance.Always())
 	if err != nil {
 		return nil, err
 	}
@@ -101,9 +101,9 @@ func NotesView(
 		return cmp.Or(cmp.Compare(b.Days().Since, a.Days().Since), cmp.Compare(b.ID, a.ID))
 	})
 	for _, f := range all {
-		n, isNote := f.Content.(attendance.Note)
+		n, _ := f.Content.(attendance.Note)
 		isDuring := !n.Days().Within(days).IsEmpty()
-		if !isNote || !(isDuring || n.State == attendance.Requested) || !facts.Sees(tx, f) {
+		if !isDuring && n.State != attendance.Requested {
 			continue
 		}
 		note, err := NoteWithLetter(tx, f, back)

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/httpapi/pages/schoolday"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/photos"
 	"github.com/hadir-school/hadir/school/problem"
 )
@@ -85,7 +86,7 @@ func ReadLetter(tx *access.Scope, note attendance.Fact) (schoolday.Letter, error
 // readSentLetter is like ReadLetter, for the rows of live pages, which offer no upload. It skips the permission checks
 // for the many notes without a photo.
 func readSentLetter(tx *access.Scope, note attendance.Fact) (schoolday.Letter, error) {
-	if p, err := tx.Photo(note.ID); err != nil || p.State == 0 {
+	if wasSent, err := photos.WasSent(tx, note); err != nil || !wasSent {
 		return schoolday.Letter{}, err
 	}
 	return ReadLetter(tx, note)
@@ -101,7 +102,7 @@ func readNotePhoto(r *page.Request, d *NotePhoto) error {
 		if err != nil {
 			return err
 		}
-		person, err := tx.User(l.Note.UserID)
+		person, err := tx.Profile(l.Note.UserID)
 		if err != nil {
 			return err
 		}
@@ -183,7 +184,7 @@ func namingNote(then page.Next, id uint64) page.Next {
 	return func(r *page.Request) error {
 		var note attendance.Fact
 		if _, err := r.Read(r.Latest(), func(tx *access.Scope) (err error) {
-			note, err = tx.Fact(attendance.NoteFact, id)
+			note, err = facts.FindStored(tx, facts.Ref{Kind: attendance.NoteFact, ID: id})
 			return err
 		}); err != nil {
 			r.Site.Log.Warn("cannot read the names for a success message", "request", r.ID, "error", err)

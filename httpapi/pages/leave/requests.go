@@ -30,7 +30,7 @@ func (s *Pages) ReadRequests(tx *access.Scope, back string) (rows []LeaveRequest
 		}
 		row.Name, row.Href = tx.NameInClass(x.User.ID, x.User.Name), schoolday.DayOf(x.User.ID, x.Note.First)
 		if x.User.Role == attendance.Student {
-			row.Class, err = schoolday.ClassOf(tx.ReadTx, x.User.ID)
+			row.Class, err = schoolday.ClassOf(tx, x.User.ID)
 			if err != nil {
 				return nil, err
 			}
@@ -49,7 +49,7 @@ func (s *Pages) ReadRequestsWithTeachers(tx *access.Scope) (rows []LeaveRequest,
 	for _, x := range all {
 		row := LeaveRequest{Note: schoolday.PlainNote(tx, x.Fact), Name: tx.NameInClass(x.User.ID, x.User.Name)}
 		row.Href = schoolday.DayOf(x.User.ID, x.Note.First)
-		if row.Class, err = schoolday.ClassOf(tx.ReadTx, x.User.ID); err != nil {
+		if row.Class, err = schoolday.ClassOf(tx, x.User.ID); err != nil {
 			return nil, err
 		}
 		rows = append(rows, row)

@@ -17,7 +17,7 @@ func markLessonConflicts(tx *access.Scope, draft lessons.Draft, d *Lesson) error
 	if !d.HasMet || !draft.HasPupils {
 		return nil
 	}
-	source, err := register.ReadSource(tx.ReadTx, attendance.Fact{Seq: draft.Seq, Content: draft.Lesson}, "")
+	source, err := register.ReadSource(tx, attendance.Fact{Seq: draft.Seq, Content: draft.Lesson}, "")
 	if err != nil {
 		return err
 	}

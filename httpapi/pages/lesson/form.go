@@ -130,7 +130,7 @@ func readLesson(r *page.Request, d *Lesson) error {
 		}
 
 		// The version identifies the lesson even after a backup is restored, when its id may differ.
-		version, err := resend.LessonVersion(tx.ReadTx, draft.Seq)
+		version, err := resend.LessonVersion(tx, draft.Seq)
 		if err != nil {
 			return err
 		}
@@ -300,7 +300,7 @@ func readLessonTeachers(tx *access.Scope, draft lessons.Draft, d *Lesson) (err e
 	if d.ChoosesTeacher, err = lessons.MayEnterForOthers(tx, draft.GroupID, draft.Day); err != nil {
 		return err
 	}
-	if d.TeacherName, err = page.NamesOf(tx.ReadTx)(draft.TeacherID); err != nil {
+	if d.TeacherName, err = page.NamesOf(tx)(draft.TeacherID); err != nil {
 		return err
 	}
 

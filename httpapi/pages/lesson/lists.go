@@ -25,7 +25,7 @@ func LineView(m lessons.Marked, with string) LessonLine {
 
 // pupilLessons returns a row for each lesson. The first mark of each lesson must be the pupil's mark.
 func pupilLessons(tx *access.Scope, all []lessons.Marked) (rows []PupilLesson, _ error) {
-	names := page.NamesOf(tx.ReadTx)
+	names := page.NamesOf(tx)
 	for _, m := range all {
 		teacher, err := names(m.TeacherID)
 		if err != nil {
@@ -65,7 +65,7 @@ func ReadTruants(tx *access.Scope) (rows []Truant, _ error) {
 	}
 
 	for _, t := range truants {
-		u, errUser := tx.User(t.UserID)
+		u, errUser := tx.Profile(t.UserID)
 		group, err := tx.AnyGroup(t.Last.GroupID)
 		if err := cmp.Or(errUser, err); err != nil {
 			return nil, err

@@ -121,7 +121,7 @@ func describeMeeting(tx *access.Scope, draft lessons.Draft, d *Meeting) error {
 	d.Day, d.Date = draft.Day.Time(), draft.Day.String()
 	d.Today, d.IsToday = tx.Today().String(), draft.Day == tx.Today()
 
-	version, err := resend.LessonVersion(tx.ReadTx, draft.Seq)
+	version, err := resend.LessonVersion(tx, draft.Seq)
 	if err != nil {
 		return err
 	}

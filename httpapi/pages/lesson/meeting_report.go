@@ -116,12 +116,12 @@ func meetingsInstead(tx *access.Scope, group uint64, sel recap.Selection) (strin
 	if err != nil || !club.OnlyMeets(tx.Viewer.ID) || sel.Revision != 0 {
 		return "", err
 	}
-	closings, err := tx.Closings(group, sel.Days)
+	predates, err := recap.WasClosedBefore(tx, attendance.EvidenceEdition, group, sel.Days)
 	if err != nil {
 		return "", err
 	}
 
-	if sel.View == recap.Days && len(closings) > 0 && closings[0].Edition < attendance.EvidenceEdition {
+	if sel.View == recap.Days && predates {
 		return "", nil
 	}
 	return page.URL(meetingsPath(group), "date", day.String()), nil

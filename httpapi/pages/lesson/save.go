@@ -390,7 +390,7 @@ func afterLesson(day attendance.Day, what string) page.Next {
 		ofDay := []string{"date", day.String()}
 		then := page.Done(paths.Teaching, what, ofDay...)
 		_, err := r.Read(r.Latest(), func(tx *access.Scope) error {
-			work, err := page.WorkOf(tx.ReadTx, r.User, tx.Now())
+			work, err := page.WorkOf(tx, r.User, tx.Now())
 			if err != nil {
 				return err
 			}

@@ -80,7 +80,7 @@ func ReadTeaching(tx *access.Scope, day attendance.Day) (Teaching, error) {
 			row.Href = lessonPath(m.ID)
 		}
 		if m.TeacherID != tx.Viewer.ID {
-			substitute, err := tx.User(m.TeacherID)
+			substitute, err := tx.Profile(m.TeacherID)
 			if err != nil {
 				return d, err
 			}

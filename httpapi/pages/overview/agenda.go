@@ -56,7 +56,7 @@ func (s *Pages) readAgenda(r *page.Request, d *Agenda) error {
 	}
 
 	err := r.ReadState(func(tx *access.Scope) error {
-		duties, errDuties := access.DutiesAt(tx.ReadTx, r.User, tx.Now())
+		duties, errDuties := access.DutiesAt(tx, r.User, tx.Now())
 		reviews, _, errReviews := checkin.Reviews(tx, 0, store.MaxPage, false)
 		doubtful, err := s.Suspects.Doubtful(tx.ToView(tx.Today().Only()))
 		if err := errors.Join(errDuties, errReviews, err); err != nil {
@@ -69,7 +69,7 @@ func (s *Pages) readAgenda(r *page.Request, d *Agenda) error {
 			people[record.UserID] = true
 		}
 		d.Reviews = len(reviews)
-		if page.IsOffered(tx.ReadTx, paths.Doubts) {
+		if page.IsOffered(tx, paths.Doubts) {
 			d.Doubts = len(people)
 		}
 		d.Counsels = duties.Has(attendance.CounsellorDuty)
@@ -99,7 +99,7 @@ func (s *Pages) readFirstRoll(r *page.Request, d *Agenda) error {
 		return nil
 	}
 	return r.ReadState(func(tx *access.Scope) error {
-		if settings.Gate.IsOn(tx.ReadTx) {
+		if settings.Gate.IsOn(tx) {
 			return nil
 		}
 		groups, err := todaysGroups(tx)
@@ -157,7 +157,7 @@ func todaysGroups(tx *access.Scope) (groups []todaysGroup, _ error) {
 	for _, id := range tx.GroupsOf(tx.Viewer.ID, store.Responsible) {
 		groups = append(groups, todaysGroup{id: id})
 	}
-	standIns, err := access.StandInsOn(tx.ReadTx, tx.Today())
+	standIns, err := access.StandInsOn(tx, tx.Today())
 	if err != nil {
 		return nil, err
 	}
@@ -406,7 +406,7 @@ func withEarlyComers(tx *access.Scope, roll register.Roll, class OwnClass) OwnCl
 // readDuties reads the school's counts for a teacher who is at the front desk or is the counsellor. For the front
 // desk, it also reads the first people who need attention.
 func (s *Pages) readDuties(b frontdesk.Rows, d *AgendaBoard) error {
-	duties, err := access.DutiesAt(b.Tx.ReadTx, b.Tx.Viewer, b.Tx.Now())
+	duties, err := access.DutiesAt(b.Tx, b.Tx.Viewer, b.Tx.Now())
 	if err != nil {
 		return err
 	}

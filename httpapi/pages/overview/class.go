@@ -117,12 +117,11 @@ func (s *Pages) readPupils(tx *access.Scope, day attendance.Day, roll register.R
 		if d.Show != "" && !schoolday.Filters[d.Show](m) {
 			continue
 		}
-		// Read the member's leave notes and other stored facts, from the earliest day for which a note can be entered.
-		entered, err := tx.FactsBySeq(m.ID, (day - attendance.NoteDaysBack).Onwards())
+		// Read the member's leave notes, from the earliest day for which a note can be entered.
+		entered, err := facts.NotesBySeq(tx, m.ID, (day - attendance.NoteDaysBack).Onwards())
 		if err != nil {
 			return err
 		}
-		entered = slices.DeleteFunc(entered, func(f attendance.Fact) bool { return !facts.Sees(tx, f) })
 		p, err := b.Pupil(m, entered)
 		if err != nil {
 			return err

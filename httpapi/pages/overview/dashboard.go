@@ -87,7 +87,7 @@ func (s *Pages) readDashboard(r *page.Request, d *Dashboard) error {
 		}
 		// It is a day off if the school already counts attendance, and none of the people has school.
 		d.IsOff = d.Scheduled && !d.Counting.NotYet && d.People > 0 && d.NoSchool == d.People
-		if settings.StaffAttendance.IsOn(tx.ReadTx) {
+		if settings.StaffAttendance.IsOn(tx) {
 			d.Staff = schoolday.CountStaff(schoolday.StaffOf(others))
 		}
 		d.Classes, d.Others = schoolday.CardsOf(r, classes), schoolday.CardsOf(r, others)

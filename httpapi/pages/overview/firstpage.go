@@ -36,7 +36,7 @@ func (s *Pages) firstPage(r *auth.Request) error {
 	tabs := page.Navigation[r.User.Role]
 	_, err := r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
 		if r.User.Role == attendance.Teacher {
-			tabs, err = page.WorkOf(tx.ReadTx, r.User, attendance.MillisOf(r.Began))
+			tabs, err = page.WorkOf(tx, r.User, attendance.MillisOf(r.Began))
 		}
 		return err
 	})

@@ -31,7 +31,7 @@ func ReadMonthCard(tx *access.Scope) (*MonthCard, error) {
 		return nil, nil
 	}
 	month := LastMonth(tx)
-	p, err := monthend.ReadProgress(tx.ReadTx, month)
+	p, err := monthend.ReadProgress(tx, month)
 	if err != nil || p.Waiting == 0 {
 		return nil, err
 	}

@@ -37,7 +37,7 @@ func CoverageView(c attendance.Coverage) ui.Counting {
 
 // NoteCounting returns the day from which a leave note affects attendance. NotYet is false if all of its days count.
 func NoteCounting(tx *access.Scope, n attendance.Note) (ui.Counting, error) {
-	from, err := register.NoteCountsFrom(tx.ReadTx, n)
+	from, err := register.NoteCountsFrom(tx, n)
 	if err != nil {
 		return ui.Counting{}, err
 	}

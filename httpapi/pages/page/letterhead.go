@@ -7,12 +7,13 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/site/letterhead"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
 // readLetterhead returns the letterhead for the frame of a page.
-func readLetterhead(tx *store.ReadTx) (ui.Letterhead, error) {
+func readLetterhead(tx structure.Reader) (ui.Letterhead, error) {
 	l, err := letterhead.Get(tx)
 	if err != nil {
 		return ui.Letterhead{}, err
@@ -29,7 +30,7 @@ func (s *Site) logo(r *auth.Request, tag string) error {
 	var picture []byte
 	var media string
 	var hasTag bool
-	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
+	if err := s.ReadStructure(r.Context(), cluster.Read{}, func(tx structure.Reader) (err error) {
 		picture, media, err = letterhead.FormerLogo(tx, tag)
 		hasTag = err == nil || tag == letterhead.LogoTag(tx)
 		if !errors.Is(err, store.ErrNotFound) {

@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -40,7 +41,7 @@ var Navigation = map[attendance.Role][]ui.NavItem{
 
 // desksOf returns the links to the main pages of a teacher's responsibilities at the time now. In order, these are the
 // front desk, the principal's dashboard or else the counsellor's list of pupils at risk, and the teacher's first class.
-func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks []ui.NavItem, err error) {
+func desksOf(tx structure.Reader, u attendance.User, now attendance.Millis) (desks []ui.NavItem, err error) {
 	duties, err := access.DutiesAt(tx, u, now)
 	if err != nil {
 		return nil, err
@@ -63,7 +64,7 @@ func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks 
 // WorkOf returns the links to the pages on which a teacher works at the time now, in the order in which they get a tab.
 // The recap (the attendance report) is included for a teacher who is or was in charge of a group, who replaces a
 // class's homeroom teacher, or who sees the whole school.
-func WorkOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.NavItem, error) {
+func WorkOf(tx structure.Reader, u attendance.User, now attendance.Millis) ([]ui.NavItem, error) {
 	desks, err := desksOf(tx, u, now)
 	if err != nil {
 		return nil, err

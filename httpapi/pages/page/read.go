@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -125,14 +126,14 @@ func (z Zone) Local(m attendance.Millis) time.Time {
 }
 
 // NamesOf returns a function that looks up and caches the names of users. That function returns "" for an unknown user.
-func NamesOf(tx *store.ReadTx) func(uint64) (string, error) {
+func NamesOf(tx structure.Reader) func(uint64) (string, error) {
 	names := make(map[uint64]string)
 	return func(id uint64) (string, error) {
 		name, known := names[id]
 		if known {
 			return name, nil
 		}
-		u, err := tx.User(id)
+		u, err := tx.Profile(id)
 		if err != nil && !errors.Is(err, store.ErrNotFound) {
 			return "", err
 		}

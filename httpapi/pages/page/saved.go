@@ -12,7 +12,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -78,9 +78,9 @@ func (r *Request) sendDetails(what string) {
 		return
 	}
 	var text string
-	var decision uint64
-	_, err := r.Site.Node.Read(r.Context(), r.Latest(), func(tx *store.ReadTx) (err error) {
-		if decision, err = decisionUnder(tx, r, r.undoKey); err != nil {
+	var decision attendance.Event
+	err := r.Site.ReadStructure(r.Context(), r.Latest(), func(tx structure.Reader) (err error) {
+		if decision, err = r.DecisionUnder(tx, r.undoKey); err != nil {
 			return err
 		}
 		if err := r.details.addDecision(tx, r); err != nil {
@@ -98,7 +98,7 @@ func (r *Request) sendDetails(what string) {
 		text = strings.ToValidUTF8(text[:maxDetails], "") + "…"
 	}
 	value := base64.RawURLEncoding.EncodeToString(
-		fmt.Appendf(nil, "%s%d\n%s", r.detailsPrefix(what, r.Trace().Index), decision, text))
+		fmt.Appendf(nil, "%s%d\n%s", r.detailsPrefix(what, r.Trace().Index), decision.Seq, text))
 	r.SetCookie(http.Cookie{Name: detailsCookie, Value: value, Path: "/", MaxAge: detailsSeconds})
 }
 
@@ -146,26 +146,9 @@ func (r *Request) detailsPrefix(what string, index uint64) string {
 	return fmt.Sprintf("%s %d %d\n", what, index, user)
 }
 
-// decisionUnder returns the seq of the event that the caller's command with an idempotency key has produced. It returns
-// 0 if there is no such event, or if key is "".
-func decisionUnder(tx *store.ReadTx, r *Request, key string) (uint64, error) {
-	if key == "" {
-		return 0, nil
-	}
-	row, isKnown, err := tx.Key(r.Principal(), key)
-	if err != nil || !isKnown {
-		return 0, err
-	}
-	return row.Seq, nil
-}
-
 // addDecision fills d from the event of the command with the key d.key, if there is such an event.
-func (d *Details) addDecision(tx *store.ReadTx, r *Request) error {
-	seq, err := decisionUnder(tx, r, d.Key)
-	if err != nil || seq == 0 {
-		return err
-	}
-	event, err := tx.Event(seq)
+func (d *Details) addDecision(tx structure.Reader, r *Request) error {
+	event, err := r.DecisionUnder(tx, d.Key)
 	if err != nil {
 		return err
 	}
@@ -214,7 +197,7 @@ func (d *Details) AddNote(n attendance.Note) {
 }
 
 // Text returns the details as one line.
-func (d Details) Text(tx *store.ReadTx, lang ui.Lang) (string, error) {
+func (d Details) Text(tx structure.Reader, lang ui.Lang) (string, error) {
 	users, errUsers := listNames(lang, append([]uint64{d.User}, d.Users...), NamesOf(tx))
 	groups, errGroups := listNames(lang, append([]uint64{d.Group}, d.Groups...), func(id uint64) (string, error) {
 		g, err := tx.AnyGroup(id)

@@ -21,7 +21,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/health"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -149,7 +149,7 @@ func (s *Site) SendScreen(r *auth.Request, status int, active string, days atten
 	f.HasShiftedDays = f.Pulse.Incomplete == "" && s.Doubts().Shifted.Days.Overlaps(days)
 	// Read the school's name and settings, and a teacher's tabs. hidden lists the pages that the school does not use.
 	var hidden []string
-	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
+	err := s.ReadStructure(r.Context(), cluster.Read{}, func(tx structure.Reader) error {
 		f.School, hidden = tx.Params().School, unoffered(tx)
 		f.Now = Zone(tx.Params().Zone).Local(attendance.MillisOf(r.Began))
 		f.NoGate = !settings.Gate.IsOn(tx)

@@ -7,7 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/school/settings"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -19,21 +19,21 @@ var pageSwitches = map[string]settings.Switch{
 
 // IsOffered reports whether the menus link to href under the school's settings. A page that is not offered can still be
 // opened by its URL.
-func IsOffered(tx *store.ReadTx, href string) bool {
+func IsOffered(tx structure.Reader, href string) bool {
 	path, _, _ := strings.Cut(href, "?")
 	s, depends := pageSwitches[path]
 	return !depends || s.IsOn(tx)
 }
 
 // DropUnoffered removes from some menus the links that are not offered.
-func DropUnoffered(tx *store.ReadTx, groups []ui.MenuGroup) {
+func DropUnoffered(tx structure.Reader, groups []ui.MenuGroup) {
 	for i := range groups {
 		groups[i].Items = slices.DeleteFunc(groups[i].Items, func(x ui.HubItem) bool { return !IsOffered(tx, x.Href) })
 	}
 }
 
 // unoffered returns the paths of the pages whose setting is off.
-func unoffered(tx *store.ReadTx) []string {
+func unoffered(tx structure.Reader) []string {
 	paths := slices.Collect(maps.Keys(pageSwitches))
 	return slices.DeleteFunc(paths, func(path string) bool { return IsOffered(tx, path) })
 }

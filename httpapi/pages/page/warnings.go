@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/health"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -149,7 +149,7 @@ func (s *Site) Findings(r *auth.Request) health.Status {
 func (s *Site) Warnings(ctx context.Context, v health.Status) (all []ui.Warning) {
 	zone, hasGate := UTC, true
 	if len(v) > 0 {
-		_, _ = s.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error { // A read error is itself a finding.
+		_ = s.ReadStructure(ctx, cluster.Read{}, func(tx structure.Reader) error { // A read error is itself a finding.
 			zone, hasGate = Zone(tx.Params().Zone), settings.Gate.IsOn(tx)
 			return nil
 		})

@@ -114,7 +114,7 @@ func readmit(r *page.Request, in *page.Form, id uint64) (_ page.Next, err error)
 
 // readPersonAccount reads the administrator's forms about a user, one of which may have been sent.
 func readPersonAccount(tx *access.Scope, u attendance.User, d *PersonAccount) error {
-	d.HasGate = settings.Gate.IsOn(tx.ReadTx)
+	d.HasGate = settings.Gate.IsOn(tx)
 	d.HasNamesake = tx.NameInClass(u.ID, u.Name) != u.Name
 	if d.Form.Act != "edit" {
 		d.Edit, d.Was = admin.PersonFields(u), admin.PersonFields(u)
@@ -137,7 +137,7 @@ func readPersonAccount(tx *access.Scope, u attendance.User, d *PersonAccount) er
 		return err
 	}
 
-	groups, err := people.Memberships(tx.ReadTx, u.ID)
+	groups, err := people.Memberships(tx, u.ID)
 	if err != nil {
 		return err
 	}
@@ -148,7 +148,7 @@ func readPersonAccount(tx *access.Scope, u attendance.User, d *PersonAccount) er
 		return err
 	}
 	if !u.Active && !u.Erased {
-		duplicates, err := people.RemovedDuplicates(tx.ReadTx, u)
+		duplicates, err := people.RemovedDuplicates(tx, u)
 		if err != nil {
 			return err
 		}
@@ -235,9 +235,9 @@ func readRemovalUndo(tx *access.Scope, u attendance.User) (ui.Undo, error) {
 	if !u.Removed || u.Erased {
 		return ui.Undo{}, nil
 	}
-	act, err := tx.LatestActAbout(u.ID, attendance.RemovalAct)
-	if err != nil || act.ID == 0 {
+	removal, err := people.LatestRemoval(tx, u)
+	if err != nil || removal == 0 {
 		return ui.Undo{}, err
 	}
-	return page.UndoButton(tx, act.ID, "removal.undo")
+	return page.UndoButton(tx, removal, "removal.undo")
 }

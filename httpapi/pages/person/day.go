@@ -65,7 +65,7 @@ func readDayOf(r *page.Request, tx *access.Scope, user uint64, day attendance.Da
 		return p, err
 	}
 	class, err := schoolday.ClassOn(tx, person.Facts, day)
-	marks := person.AsShown(tx.ReadTx).Result(day).Marks
+	marks := person.AsShown(tx).Result(day).Marks
 	return personDay{person.User, day, class, marks, person.Facts, page.LangOf(r.Request)}, err
 }
 
@@ -123,14 +123,14 @@ func (p personDay) fill(tx *access.Scope, leaveCode string, d *PersonDay) (err e
 	// Show each session's mark, with the evidence for its arrival.
 	for i, m := range p.marks {
 		mark := schoolday.MemberOnView(tx, p.day, fmt.Sprint(i+1), m)
-		if mark.Evidence, err = schoolday.EvidenceAt(tx.ReadTx, p.facts.ArrivalAt(m.ArrivedAt)); err != nil {
+		if mark.Evidence, err = schoolday.EvidenceAt(tx, p.facts.ArrivalAt(m.ArrivedAt)); err != nil {
 			return err
 		}
 		d.Marks = append(d.Marks, mark)
 	}
 	// If the pupil was sent home ill, warn when the message to the guardians has failed.
 	if p.facts.SentHomeIll(p.day, p.marks).At != 0 {
-		if d.IsHomeUntold, err = notices.HasFailedSentHome(tx.ReadTx, user, p.day); err != nil {
+		if d.IsHomeUntold, err = notices.HasFailedSentHome(tx, user, p.day); err != nil {
 			return err
 		}
 	}
@@ -178,7 +178,7 @@ func (p personDay) fill(tx *access.Scope, leaveCode string, d *PersonDay) (err e
 			d.Form.Done = schoolday.SavedAs(d.Form.Done, *note)
 		}
 	}
-	if err := cmp.Or(p.readSkippedInSemester(tx, d), p.readSemester(tx, d), forms.addEnds(tx, d)); err != nil {
+	if err := cmp.Or(p.readSkippedInSemester(tx, d), p.readSemester(tx, d), forms.addEnds(tx, p.day, d)); err != nil {
 		return err
 	}
 	return forms.addSheet(tx, p, leaveCode, d)

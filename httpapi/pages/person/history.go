@@ -13,8 +13,8 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/register"
-	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -31,12 +31,12 @@ type happenings struct {
 
 // readHappenings returns the rows of a person's day in the order of time. taught contains the pupil's lessons.
 func (p personDay) readHappenings(tx *access.Scope, taught []lessons.Marked) ([]Happening, error) {
-	entries, errHistory := register.ReadHistory(tx.ReadTx, p.user, p.facts, p.day)
-	desk, err := access.Holders(tx.ReadTx, attendance.FrontDeskDuty, p.day)
+	entries, errHistory := register.ReadHistory(tx, p.user, p.facts, p.day)
+	desk, err := access.Holders(tx, attendance.FrontDeskDuty, p.day)
 	if err := errors.Join(errHistory, err); err != nil {
 		return nil, err
 	}
-	h := happenings{personDay: p, tx: tx, names: page.NamesOf(tx.ReadTx), desk: desk}
+	h := happenings{personDay: p, tx: tx, names: page.NamesOf(tx), desk: desk}
 
 	var rows []Happening
 	lastMarks := make(map[uint64]*Sighting) // by lesson
@@ -120,22 +120,13 @@ func (h happenings) stamp(s register.Stamp) (Stamp, error) {
 	case attendance.GuardianPrincipal:
 		shown.ByGuardian = true
 	case attendance.DevicePrincipal:
-		shown.By, err = deviceName(h.tx, s.By.ID)
+		shown.By, err = people.DeviceName(h.tx, s.By.ID)
 	}
 	return shown, err
 }
 
-// deviceName returns the name of a kiosk or a machine, or "" if an old check-in lacks the device's id.
-func deviceName(tx *access.Scope, id uint64) (string, error) {
-	token, err := tx.Token(id)
-	if errors.Is(err, store.ErrNotFound) {
-		return "", nil
-	}
-	return token.Name, err
-}
-
 func (h happenings) checkIn(e register.Entry) (*DayCheckIn, error) {
-	evidence, err := schoolday.EvidenceAt(h.tx.ReadTx, e.Seq)
+	evidence, err := schoolday.EvidenceAt(h.tx, e.Seq)
 	if err != nil {
 		return nil, err
 	}
@@ -149,7 +140,7 @@ func (h happenings) checkIn(e register.Entry) (*DayCheckIn, error) {
 }
 
 func (h happenings) sighting(o attendance.Observation) (*Sighting, error) {
-	seen, err := register.ReadSeen(h.tx.ReadTx, o)
+	seen, err := register.ReadSeen(h.tx, o)
 	if err != nil {
 		return nil, err
 	}

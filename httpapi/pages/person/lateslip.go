@@ -98,7 +98,7 @@ func lateDaysUntil(tx *access.Scope, user uint64, day attendance.Day) (int, erro
 	}
 
 	var totals attendance.Totals
-	shown := person.AsShown(tx.ReadTx)
+	shown := person.AsShown(tx)
 	for day := days.Since; day < days.Until; day++ {
 		// The count would reveal a day that the caller may not see.
 		if !visible.Overlaps(day.Only()) {

@@ -221,9 +221,10 @@ func (p personDay) mayHaveDeparted(tx *access.Scope) bool {
 }
 
 // addEnds adds the forms that move the ends of the notes on a person's day.
-func (all leaveForms) addEnds(tx *access.Scope, d *PersonDay) error {
+func (all leaveForms) addEnds(tx *access.Scope, day attendance.Day, d *PersonDay) error {
+	view := tx.ToView(day.Only())
 	for _, note := range d.Notes() {
-		f, err := tx.Fact(attendance.NoteFact, note.ID)
+		f, err := facts.FindStored(view, facts.Ref{Kind: attendance.NoteFact, ID: note.ID})
 		if err != nil {
 			return err
 		}

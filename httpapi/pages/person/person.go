@@ -117,8 +117,11 @@ func readCredentials(tx *access.Scope, u attendance.User, d *PersonPage) (err er
 		return err
 	}
 	d.Kind, d.Number = devices.PrintedNumber(u)
-	d.HasPassword, d.HasCard = tx.PasswordHash(u.ID) != "", u.PrintedCard != ""
-	d.HasBadge = u.HasBadge()
+	d.HasPassword, err = tx.HasPassword(u.ID)
+	if err != nil {
+		return err
+	}
+	d.HasCard, d.HasBadge = u.PrintedCard != "", u.HasBadge()
 	if people.HasGeneratedLogin(u) {
 		d.GeneratedLogin = u.Login
 	}
@@ -127,7 +130,7 @@ func readCredentials(tx *access.Scope, u attendance.User, d *PersonPage) (err er
 	}
 
 	// A printed card is useful only in a school where people check in at the entrance.
-	if settings.Gate.IsOn(tx.ReadTx) {
+	if settings.Gate.IsOn(tx) {
 		d.CardURL = cardURL(tx, u)
 		d.NeedsDepartment = d.CardURL == ""
 	}
@@ -153,7 +156,7 @@ func cardURL(tx *access.Scope, u attendance.User) string {
 // linkURL returns the URL of the page that prints and replaces the secret link at which guardians see a pupil's
 // attendance. It returns "" unless the caller may see the links of one of the pupil's classes.
 func linkURL(tx *access.Scope, pupil uint64) (string, error) {
-	groups, err := people.Memberships(tx.ReadTx, pupil)
+	groups, err := people.Memberships(tx, pupil)
 	if err != nil {
 		return "", err
 	}

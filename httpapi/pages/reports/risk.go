@@ -112,7 +112,7 @@ func readFoundPupils(r *page.Request, d *FindPupil) error {
 		}
 		d.More = found.More
 		for _, u := range found.Users {
-			class, err := schoolday.ClassOf(tx.ReadTx, u.ID)
+			class, err := schoolday.ClassOf(tx, u.ID)
 			if err != nil {
 				return err
 			}
@@ -127,7 +127,7 @@ func readFoundPupils(r *page.Request, d *FindPupil) error {
 
 func readLimits(r *page.Request, d *Limits) error {
 	return r.ReadState(func(tx *access.Scope) error {
-		l, err := risk.ReadLimits(tx.ReadTx)
+		l, err := risk.ReadLimits(tx)
 		if err != nil {
 			return err
 		}

@@ -123,7 +123,7 @@ func readMeeting(tx *access.Scope, q *input.Query, letter risk.Summons, d *Summo
 	}
 
 	d.Meeting, d.MeetingTime = day.Time(), page.WallTime(minute)
-	hasSchool, err := letter.HasSchool(tx.ReadTx, day)
+	hasSchool, err := letter.HasSchool(tx, day)
 	if err != nil {
 		return err
 	}
@@ -137,7 +137,7 @@ func (s *Pages) addInvitation(tx *access.Scope, d *Summons) error {
 	if err != nil || !sees || len(d.Causes) == 0 {
 		return err
 	}
-	settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
+	settings, err := notices.StoredSettings(tx, s.ItemKeys)
 	if err != nil && !errors.Is(err, items.ErrSealed) { // The text then has the default language.
 		return err
 	}

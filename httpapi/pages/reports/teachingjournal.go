@@ -189,7 +189,7 @@ func readJournalIndex(tx *access.Scope, days attendance.DayRange, d *TeachingJou
 		ids = append(ids, l.ID)
 	}
 
-	coverage, err := recap.ReadCoverage(tx.ReadTx, days, ids...)
+	coverage, err := recap.ReadCoverage(tx, days, ids...)
 	if err != nil {
 		return err
 	}

@@ -122,7 +122,7 @@ func Fill(
 		row := uiSeat(tx, seat, change, ticksAll && d.OffersAll, takesBack)
 
 		// The teacher sees the room, and so can verify a doubtful arrival, such as one from a shared phone.
-		arrival, err := schoolday.EvidenceAt(tx.ReadTx, seat.Arrival)
+		arrival, err := schoolday.EvidenceAt(tx, seat.Arrival)
 		if err != nil {
 			return err
 		}
@@ -407,7 +407,7 @@ func readQuestions(r *page.Request, in *page.Form, t register.Answers, d *RollFo
 		if err != nil || call.Obstacle != "" {
 			return err
 		}
-		if _, isRetry, err := tx.Key(r.Principal(), in.Key); err != nil || isRetry {
+		if isRetry, err := r.HasUsed(tx, in.Key); err != nil || isRetry {
 			return err // The idempotency key of a retry is already stored, and so is its form.
 		}
 

@@ -45,7 +45,7 @@ func readConflicts(
 // readConflict describes both sides of one conflict: who entered the stored answer, and the teacher's own answer.
 func readConflict(r *page.Request, tx *access.Scope, row register.Row, own overruledAnswer) (Conflict, error) {
 	c := Conflict{Name: tx.NameInClass(row.ID, row.Name), Stored: string(row.StoredAnswer())}
-	source, err := row.Source(tx.ReadTx, r.Principal())
+	source, err := row.Source(tx, r.Principal())
 	if err != nil {
 		return c, err
 	}
@@ -82,7 +82,7 @@ func AnswerSourceView(tx *access.Scope, source register.Source, day attendance.D
 	}
 	if source.By.Kind == attendance.UserPrincipal {
 		shown.IsOwn = source.By.ID == tx.Viewer.ID
-		shown.By, err = page.NamesOf(tx.ReadTx)(source.By.ID)
+		shown.By, err = page.NamesOf(tx)(source.By.ID)
 	}
 	return shown, err
 }

@@ -36,7 +36,7 @@ func readDisputes(
 
 func readDispute(r *page.Request, tx *access.Scope, row register.Row) (Dispute, error) {
 	d := Dispute{Name: tx.NameInClass(row.ID, row.Name)}
-	sources, err := row.DisputedAnswers(tx.ReadTx)
+	sources, err := row.DisputedAnswers(tx)
 	if err != nil {
 		return d, err
 	}

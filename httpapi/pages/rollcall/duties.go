@@ -49,7 +49,7 @@ func EndYesterday(r *page.Request, in *page.Form) (page.Details, error) {
 
 	var last attendance.Day
 	if _, err := r.Read(r.Latest(), func(tx *access.Scope) error {
-		f, err := tx.Fact(attendance.DutyFact, id)
+		f, err := access.FindDuty(tx, id)
 		if err != nil {
 			return err
 		}
@@ -69,7 +69,7 @@ func DeleteWholeDuty(r *page.Request, in *page.Form) (deleted page.Details, _ er
 	}
 
 	_, err = r.Read(r.Latest(), func(tx *access.Scope) error {
-		f, err := tx.Fact(attendance.DutyFact, id)
+		f, err := access.FindDuty(tx, id)
 		if err != nil {
 			return err
 		}

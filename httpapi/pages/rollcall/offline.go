@@ -68,8 +68,8 @@ type keptRollJSON struct {
 func SendKeptClasses(r *auth.Request) error {
 	var kept keptClassesJSON
 	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
-		kept = keptClassesJSON{User: fmt.Sprint(tx.Viewer.ID), Now: tx.Now(), IsFirst: !settings.Gate.IsOn(tx.ReadTx)}
-		kept.School = resend.SchoolOf(tx.ReadTx)
+		kept = keptClassesJSON{User: fmt.Sprint(tx.Viewer.ID), Now: tx.Now(), IsFirst: !settings.Gate.IsOn(tx)}
+		kept.School = resend.SchoolOf(tx)
 		kept.Epoch = resend.Epoch(tx.Meta().History())
 		plan, err := register.PlanRolls(tx, attendance.DayRange{Since: tx.Today(), Until: tx.Today() + keptDays})
 		if err != nil {

@@ -86,11 +86,11 @@ func readKeptForm(in *page.Form) (*keptForm, error) {
 // prepare adapts a form from another history, unless the state contains it already.
 func (k formKind) prepare(r *page.Request, f *keptForm) (isStored bool, _ error) {
 	_, err := r.Read(access.Strong, func(tx *access.Scope) error {
-		if school := f.Get("origin_school"); school != "" && school != resend.SchoolOf(tx.ReadTx) {
+		if school := f.Get("origin_school"); school != "" && school != resend.SchoolOf(tx) {
 			return access.ErrNoSignIn // The form waits for a session in its own school.
 		}
 		// A form from the current history that was never saved needs no adaptation.
-		if f.receipt == 0 && f.origin.IsCurrent(tx.ReadTx) {
+		if f.receipt == 0 && f.origin.IsCurrent(tx) {
 			return nil
 		}
 		if err := f.skipLostPupils(tx); err != nil {
@@ -107,7 +107,7 @@ func (k formKind) prepare(r *page.Request, f *keptForm) (isStored bool, _ error)
 			return nil
 		}
 
-		if err := f.origin.CheckUsers(tx.ReadTx, r.User.ID); err != nil {
+		if err := f.origin.CheckUsers(tx, r.User.ID); err != nil {
 			return err
 		}
 		return k.adapt(r, tx, f)
@@ -135,5 +135,5 @@ func (k formKind) findDecision(r *page.Request, tx *access.Scope, f *keptForm) (
 	if k.act != "" {
 		key = f.KeyFor(k.act)
 	}
-	return resend.FindDecision(tx.ReadTx, r.Principal(), key, f.receipt)
+	return resend.FindDecision(tx, r.Principal(), key, f.receipt)
 }

@@ -43,7 +43,7 @@ func (f *keptForm) skipLostPupils(tx *access.Scope) error {
 		if err != nil {
 			return invalid.New("marks", invalid.BadItem)
 		}
-		isSame, err := f.origin.HasUser(tx.ReadTx, id)
+		isSame, err := f.origin.HasUser(tx, id)
 		if err != nil {
 			return err
 		}
@@ -70,7 +70,7 @@ func (f *keptForm) checkUsers(tx *access.Scope, fields ...string) error {
 		if err != nil {
 			return err
 		}
-		if err := f.origin.CheckUsers(tx.ReadTx, id); err != nil {
+		if err := f.origin.CheckUsers(tx, id); err != nil {
 			return err
 		}
 	}
@@ -84,7 +84,7 @@ func adaptRollCall(r *page.Request, tx *access.Scope, f *keptForm) error {
 	if err := cmp.Or(errGroup, err); err != nil {
 		return err
 	}
-	if err := f.origin.CheckGroup(tx.ReadTx, group); err != nil {
+	if err := f.origin.CheckGroup(tx, group); err != nil {
 		return err
 	}
 
@@ -110,7 +110,7 @@ func adaptRollCall(r *page.Request, tx *access.Scope, f *keptForm) error {
 // marked present.
 func (f *keptForm) adaptRow(tx *access.Scope, row register.Row) error {
 	id := fmt.Sprint(row.ID)
-	hasReport, err := f.origin.HasRequest(tx.ReadTx, sentReport(f.Values, id), row.ID)
+	hasReport, err := f.origin.HasRequest(tx, sentReport(f.Values, id), row.ID)
 	if err != nil {
 		return err
 	}
@@ -136,11 +136,11 @@ func adaptArrival(r *page.Request, tx *access.Scope, f *keptForm) error {
 	if err != nil {
 		return err
 	}
-	return cmp.Or(f.origin.CheckGroup(tx.ReadTx, group), f.checkUsers(tx, "user_id"))
+	return cmp.Or(f.origin.CheckGroup(tx, group), f.checkUsers(tx, "user_id"))
 }
 
 func adaptNewLesson(r *page.Request, tx *access.Scope, f *keptForm) error {
-	return cmp.Or(f.origin.CheckGroup(tx.ReadTx, r.Params.ID("group_id")), f.checkUsers(tx, "teacher_id", "for_id"))
+	return cmp.Or(f.origin.CheckGroup(tx, r.Params.ID("group_id")), f.checkUsers(tx, "teacher_id", "for_id"))
 }
 
 // adaptStoredLesson rewrites a form that changes or deletes a lesson, so that it has the lesson's id and seq in the
@@ -150,7 +150,7 @@ func adaptStoredLesson(r *page.Request, tx *access.Scope, f *keptForm) error {
 	if err != nil {
 		return err
 	}
-	lesson, err := resend.FindLesson(tx.ReadTx, day, f.Get("version"))
+	lesson, err := resend.FindLesson(tx, day, f.Get("version"))
 	if err != nil {
 		return err
 	}

@@ -54,7 +54,7 @@ func StandInPathFor(tx *access.Scope, f attendance.Fact, back string) (string, e
 	n, _ := f.Content.(attendance.Note)
 	classes, err := facts.ClassesToCover(tx, n)
 	// The page needs a class to cover, and the setting that lets the principal name stand-ins.
-	if err != nil || len(classes) == 0 || !settings.WiderPermissions.IsOn(tx.ReadTx) {
+	if err != nil || len(classes) == 0 || !settings.WiderPermissions.IsOn(tx) {
 		return "", err
 	}
 	coming := n.Runs().Within(tx.Today().Onwards())
@@ -97,7 +97,7 @@ func readStandIn(r *page.Request, d *StandIn) error {
 		}
 
 		if n, hasLeave := gap.Leave.Content.(attendance.Note); hasLeave {
-			away, err := tx.User(n.UserID)
+			away, err := tx.Profile(n.UserID)
 			if err != nil {
 				return err
 			}
@@ -161,7 +161,7 @@ func readCandidates(tx *access.Scope, class uint64, day attendance.Day) (all []C
 	if err != nil {
 		return nil, err
 	}
-	busy, err := access.StandInsOn(tx.ReadTx, day)
+	busy, err := access.StandInsOn(tx, day)
 	if err != nil {
 		return nil, err
 	}

@@ -96,6 +96,14 @@ func TestOnlyAnAdministratorClosesAMonthAgain(t *testing.T) {
 	world.WantParts(t, string(s.Must(world.AdminID, "POST /closings", again).Bytes), `"revision":2`)
 }
 
+func TestStandInOpensADayWhoseNoteOutlastsHerDuty(t *testing.T) {
+	t.Parallel()
+	s := world.NewSmallSchool(t, true)
+	s.Must(world.AdminID, "POST /notes", `{"user_id":3,"first":"2027-01-14","last":"2027-01-15","code":"sick"}`)
+	s.Want(s.NameBayu(world.TheHeadmistress, `"first":"2027-01-13","last":"2027-01-14"`), http.StatusCreated, "")
+	world.WantParts(t, s.Page(world.TheSubstitute, "/people/3/days/"+world.Jan14), "Sick")
+}
+
 func TestStandInHasNothingElse(t *testing.T) {
 	t.Parallel()
 	s := world.NewSmallSchool(t, true)

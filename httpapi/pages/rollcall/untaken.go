@@ -115,7 +115,7 @@ const maxClasslessNames = 6
 
 // ReadAsks returns the tasks on the administrator's start page: pupils without a class, and untaken days.
 func (s *Pages) ReadAsks(r *page.Request, tx *access.Scope) (asks Asks, err error) {
-	classless, err := people.WithoutClass(tx.ReadTx, tx.Today())
+	classless, err := people.WithoutClass(tx)
 	if err != nil {
 		return asks, err
 	}
@@ -261,7 +261,7 @@ func QuestionsView(r *page.Request, runs []attendance.Dates) (questions []School
 // call returns to page after it is saved.
 func ReadRecentUntakenStaff(r *page.Request, path string) (open []ui.Untaken, err error) {
 	err = r.ReadState(func(tx *access.Scope) error {
-		if !settings.StaffAttendance.IsOn(tx.ReadTx) {
+		if !settings.StaffAttendance.IsOn(tx) {
 			return nil
 		}
 		days := attendance.DayRange{Since: tx.RecentDays().Since, Until: tx.Today()}

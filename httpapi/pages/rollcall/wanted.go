@@ -33,7 +33,7 @@ func ReadWantedRolls(tx *access.Scope, classes []register.Roll) (UntakenClasses,
 			continue
 		}
 		if _, isRead := standIns[session.Day]; !isRead {
-			all, err := access.StandInsOn(tx.ReadTx, session.Day)
+			all, err := access.StandInsOn(tx, session.Day)
 			if err != nil {
 				return UntakenClasses{}, err
 			}
@@ -74,7 +74,7 @@ func uiWantedRoll(
 		if x.GroupID != class.ID {
 			continue
 		}
-		leave, err := readLeaveNow(tx, x.Teacher, session)
+		leave, err := readLeaveNow(tx, x.Teacher.ID, x.Teacher.Name, session)
 		if err != nil {
 			return row, err
 		}
@@ -105,14 +105,14 @@ func uiWantedRoll(
 // row shows a leave only if all of the teachers are on leave.
 func readInCharge(tx *access.Scope, s attendance.DatedSession, row *UntakenClass) (expected []uint64, _ error) {
 	for _, id := range tx.PeopleOf(row.ID, store.Responsible) {
-		teacher, err := tx.User(id)
+		teacher, err := tx.Profile(id)
 		if err != nil {
 			return nil, err
 		}
 		if !teacher.Active {
 			continue
 		}
-		leave, err := readLeaveNow(tx, teacher, s)
+		leave, err := readLeaveNow(tx, teacher.ID, teacher.Name, s)
 		if err != nil {
 			return nil, err
 		}
@@ -134,18 +134,18 @@ func readInCharge(tx *access.Scope, s attendance.DatedSession, row *UntakenClass
 // readLeaveNow returns the requested or approved leave that currently keeps a teacher from a session, if the caller may
 // see it. For example, at 07:12 it ignores leave that begins at 10:00. Before the session begins, it uses the session's
 // start as the current time.
-func readLeaveNow(tx *access.Scope, teacher attendance.User, s attendance.DatedSession) (TeacherLeave, error) {
-	// Facts are entries such as leave notes. A night session spans two dates, so read the adjacent days too.
-	entered, err := tx.FactsBySeq(teacher.ID, s.Day.Only().Widen(1))
+func readLeaveNow(tx *access.Scope, teacher uint64, name string, s attendance.DatedSession) (TeacherLeave, error) {
+	// A night session spans two dates, so read the adjacent days too.
+	notes, err := facts.NotesBySeq(tx, teacher, s.Day.Only().Widen(1))
 	if err != nil {
 		return TeacherLeave{}, err
 	}
 
 	zone := tx.Params().Zone
 	now := max(tx.Now(), zone.At(s.Day, s.Start))
-	for _, f := range slices.Backward(entered) {
-		n, isNote := f.Content.(attendance.Note)
-		isLeave := isNote && n.Code != attendance.Late // A note about arriving late is not leave.
+	for _, f := range slices.Backward(notes) {
+		n, _ := f.Content.(attendance.Note)
+		isLeave := n.Code != attendance.Late // A note about arriving late is not leave.
 		if !isLeave || (n.State != attendance.Requested && n.State != attendance.Approved) {
 			continue
 		}
@@ -154,9 +154,9 @@ func readLeaveNow(tx *access.Scope, teacher attendance.User, s attendance.DatedS
 		part, covers := n.In(s)
 		hasBegun := !part.From.Set || zone.At(s.Day, part.From.At) <= now
 		hasEnded := part.Until.Set && zone.At(s.Day, part.Until.At) <= now
-		if covers && hasBegun && !hasEnded && facts.Sees(tx, f) {
+		if covers && hasBegun && !hasEnded {
 			isRequest := n.State == attendance.Requested
-			return TeacherLeave{Name: teacher.Name, IsSick: n.Code == attendance.Sick, IsRequest: isRequest}, nil
+			return TeacherLeave{Name: name, IsSick: n.Code == attendance.Sick, IsRequest: isRequest}, nil
 		}
 	}
 	return TeacherLeave{}, nil

@@ -10,12 +10,13 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages/page"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
 // ClassesOf returns the names of a student's classes.
-func ClassesOf(tx *store.ReadTx, user uint64) (names []string, err error) {
+func ClassesOf(tx structure.Reader, user uint64) (names []string, err error) {
 	for _, id := range tx.GroupsOf(user, store.Member) {
 		g, err := tx.Group(id)
 		if err != nil {
@@ -29,7 +30,7 @@ func ClassesOf(tx *store.ReadTx, user uint64) (names []string, err error) {
 }
 
 // ClassOf returns ClassesOf as one text.
-func ClassOf(tx *store.ReadTx, user uint64) (string, error) {
+func ClassOf(tx structure.Reader, user uint64) (string, error) {
 	names, err := ClassesOf(tx, user)
 	if err != nil {
 		return "", err

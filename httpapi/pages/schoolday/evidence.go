@@ -5,7 +5,6 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages/page"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/settings"
-	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -47,7 +46,7 @@ func RemoteView(tx *access.Scope, x attendance.Sighting) Remote {
 }
 
 // EvidenceAt returns the evidence of the check-in in the event seq, or the zero value if seq is 0.
-func EvidenceAt(tx *store.ReadTx, seq uint64) (ui.Evidence, error) {
+func EvidenceAt(tx *access.Scope, seq uint64) (ui.Evidence, error) {
 	if seq == 0 {
 		return ui.Evidence{}, nil
 	}
@@ -64,5 +63,5 @@ const RemoteLabel ui.Label = "remote"
 
 // ChecksOut reports whether the pages offer a check-out for a person. The staff need it for their timesheets.
 func ChecksOut(tx *access.Scope, u attendance.User) bool {
-	return u.Role != attendance.Student || settings.PupilsCheckOut(tx.ReadTx)
+	return u.Role != attendance.Student || settings.PupilsCheckOut(tx)
 }

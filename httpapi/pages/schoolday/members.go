@@ -51,7 +51,7 @@ func MemberOnView(tx *access.Scope, day attendance.Day, name string, m attendanc
 
 // MemberView returns a mark as the pages show it. It hides a missing check-out if the school's pupils do not check out.
 func MemberView(tx *access.Scope, name string, m attendance.Mark) ui.Member {
-	if m.Flags&attendance.NoCheckOut != 0 && !settings.PupilsCheckOut(tx.ReadTx) {
+	if m.Flags&attendance.NoCheckOut != 0 && !settings.PupilsCheckOut(tx) {
 		m.Flags &^= attendance.NoCheckOut
 	}
 

@@ -22,7 +22,7 @@ func ReadMonth(tx *access.Scope, user uint64, current attendance.Day, link func(
 	if err != nil {
 		return nil, err
 	}
-	return DrawMonth(tx, person.AsShown(tx.ReadTx).Result, visible, current, link, linkDays), nil
+	return DrawMonth(tx, person.AsShown(tx).Result, visible, current, link, linkDays), nil
 }
 
 // DrawMonth returns the calendar of a month, from a person's computed attendance and visible days.

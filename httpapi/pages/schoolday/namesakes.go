@@ -53,7 +53,7 @@ func ReadLabelledJournal(tx *access.Scope, sel teaching.Selection) (teaching.Jou
 
 // ListNamesOf returns a function that looks up a user's labelled name by id, for a list that mixes classes.
 func ListNamesOf(tx *access.Scope) func(uint64) (string, error) {
-	plain := page.NamesOf(tx.ReadTx)
+	plain := page.NamesOf(tx)
 	return func(id uint64) (string, error) {
 		name, err := plain(id)
 		if err != nil {

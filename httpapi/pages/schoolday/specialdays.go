@@ -37,12 +37,12 @@ func ReadSpecialDay(tx *access.Scope, entry attendance.Fact, groups []attendance
 			row.ReplacesClass = row.ReplacesClass || (isDepartment && day.ClassWeek != attendance.KeepClass)
 		}
 	}
-	others, errOthers := tx.FactsBySeq(0, day.Days())
+	site, errSite := tx.SiteFacts(day.Days())
 	keeping, errOwn := facts.OwnHours(tx, day)
-	if err := errors.Join(errOthers, errOwn); err != nil {
+	if err := errors.Join(errSite, errOwn); err != nil {
 		return SpecialDay{}, err
 	}
-	for _, other := range facts.Overriding(others, entry) {
+	for _, other := range facts.Overriding(site.Entered, entry) {
 		shared := attendance.Dates{First: max(day.First, other.First), Last: min(day.Last, other.Last)}
 		row.Overrides = append(row.Overrides, OtherEntry{
 			Dates: DatesView(shared), Name: other.Name, ForAll: len(other.Groups) == 0,
@@ -53,7 +53,7 @@ func ReadSpecialDay(tx *access.Scope, entry attendance.Fact, groups []attendance
 	if day.Except.Until <= day.First {
 		return row, nil
 	}
-	author, err := tx.User(day.Except.UserID)
+	author, err := tx.Profile(day.Except.UserID)
 	if err != nil {
 		return SpecialDay{}, err
 	}

@@ -55,13 +55,13 @@ func (s *Pages) readDomain(r *auth.Request, tx *access.Scope, d *Address) error 
 	}
 	d.Astray = (*Astray)(served.Astray) // It is set if the domain resolves to none of the school's servers.
 
-	settings, order, err := s.Address.Read(tx.ReadTx)
+	settings, order, err := s.Address.Read(tx)
 	d.Sealed = errors.Is(err, items.ErrSealed) // The settings are encrypted with another cluster key.
 	if err != nil && !d.Sealed {
 		return err
 	}
 	// A copy is a cluster that was restored from a backup, and is not yet confirmed to replace the original.
-	if d.IsCopy, err = backups.IsCopy(tx.ReadTx); err != nil {
+	if d.IsCopy, err = backups.IsCopy(tx); err != nil {
 		return err
 	}
 	d.Domain = settings.Domain

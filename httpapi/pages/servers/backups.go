@@ -36,7 +36,7 @@ func (s *Pages) ReadBackups(r *page.Request, d *Backups) error {
 	d.Keyless = len(s.Backups.Keys) == 0
 	reports := s.Backups.Reports(r.Context())
 	return r.ReadState(func(tx *access.Scope) error {
-		sum, err := s.Backups.Summary(tx.ReadTx, r.Began, reports...)
+		sum, err := s.Backups.Summary(tx, r.Began, reports...)
 		if err != nil {
 			return err
 		}
@@ -144,7 +144,7 @@ func (s *Pages) downloadBackup(r *page.Request, in *page.Form, d *Backups) (page
 // BackupProgress reports a step of the setup checklist. It is done if a recent backup would survive the loss of any one
 // disk.
 func (s *Pages) BackupProgress(tx checklist.School) (checklist.Progress, error) {
-	sum, err := s.Backups.Summary(tx.ReadTx, s.Clock.Now())
+	sum, err := s.Backups.Summary(tx, s.Clock.Now())
 	if err != nil {
 		return checklist.Progress{}, err
 	}
@@ -154,7 +154,7 @@ func (s *Pages) BackupProgress(tx checklist.School) (checklist.Progress, error) 
 // SheetProgress reports a step of the setup checklist. It is done if a recovery sheet with the current key was shown,
 // or if there are no keys.
 func (s *Pages) SheetProgress(tx checklist.School) (checklist.Progress, error) {
-	sum, err := s.Backups.Summary(tx.ReadTx, s.Clock.Now())
+	sum, err := s.Backups.Summary(tx, s.Clock.Now())
 	if err != nil {
 		return checklist.Progress{}, err
 	}

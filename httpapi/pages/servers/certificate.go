@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/domain"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/ui"
 	qr "github.com/piglig/go-qr"
 )
@@ -50,7 +50,7 @@ func (s *Pages) readCertificate(r *page.Request, d *Certificate) error {
 
 	// Over plain HTTP, send the page in a minimal layout (ui.Frame). The usual layout polls a URL that needs HTTPS.
 	f := ui.Frame{Lang: page.LangOf(r.Request), Here: paths.Certificate}
-	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
+	if err := s.ReadStructure(r.Context(), cluster.Read{}, func(tx structure.Reader) error {
 		f.School = tx.Params().School
 		return nil
 	}); err != nil {

@@ -56,7 +56,7 @@ func (s *Pages) readClock(r *page.Request, d *ClockPage) error {
 		}
 
 		// List the proposed corrections. By is the amount of a correction, or 0 if the amount is unknown.
-		offers, running, err := admin.TimeCorrectionOffers(tx.ReadTx)
+		offers, running, err := admin.TimeCorrectionOffers(tx)
 		if err != nil {
 			return err
 		}
@@ -71,7 +71,7 @@ func (s *Pages) readClock(r *page.Request, d *ClockPage) error {
 
 		// Preview the corrections of a known amount, unless the submitted form has a preview or it would take too long.
 		proposed := slices.DeleteFunc(offers, func(o admin.TimeCorrectionOffer) bool { return o.By == 0 })
-		if len(proposed) > 0 && d.Previews == nil && admin.IsPreviewQuick(tx.ReadTx) {
+		if len(proposed) > 0 && d.Previews == nil && admin.IsPreviewQuick(tx) {
 			d.Previews = s.previewTimeCorrections(r, tx, proposed...)
 		}
 		return nil
@@ -108,7 +108,7 @@ func (s *Pages) countTimeCorrection(r *page.Request, in *page.Form, d *ClockPage
 		return nil, err
 	}
 	return page.Stay(http.StatusOK), r.ReadState(func(tx *access.Scope) error {
-		offer, err := admin.FindOffer(tx.ReadTx, in.Get("offer"))
+		offer, err := admin.FindOffer(tx, in.Get("offer"))
 		if err != nil {
 			return err
 		}

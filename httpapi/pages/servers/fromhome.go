@@ -30,11 +30,11 @@ func (s *Pages) ReadFromHome(r *page.Request, d *FromHome) error {
 	d.Local, d.IsPortTaken = "http://"+listener.Addr, listener.Err != nil
 
 	return r.ReadState(func(tx *access.Scope) error {
-		way, err := home.Read(tx.ReadTx, tx.Hosting())
+		way, err := home.Read(tx, tx.Hosting())
 		if err != nil {
 			return err
 		}
-		fault, err := way.ReadFault(tx.ReadTx) // Why the public address does not lead to the school; "" if it does.
+		fault, err := way.ReadFault(tx) // Why the public address does not lead to the school; "" if it does.
 		if err != nil {
 			return err
 		}

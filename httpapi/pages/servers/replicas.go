@@ -10,8 +10,10 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages/page"
 	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/site/admin"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // The Replicas page shows the latest check-ins of all nodes side by side, so that a visitor can watch the replication.
@@ -35,7 +37,7 @@ func (s *Pages) readReplicas(r *page.Request, d *Replicas) error {
 	return r.ReadState(func(tx *access.Scope) error {
 		d.Now = page.Zone(tx.Params().Zone).Local(attendance.MillisOf(r.Began))
 		d.Names = make(map[uint64]string)
-		for u, err := range tx.AllUsers() {
+		for u, err := range people.All(tx) {
 			if err != nil {
 				return err
 			}
@@ -95,10 +97,10 @@ func (s *Pages) sendReplica(r *auth.Request) error {
 			ID: n.Name, IsLeader: n.Name == status.Leader, Votes: n.Voter, Reachable: n.Reachable, Seq: n.Seq,
 		})
 	}
-	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
+	err := s.ReadStructure(r.Context(), cluster.Read{}, func(tx structure.Reader) (err error) {
 		body.Epoch, body.Seq = tx.Meta().History(), tx.Meta().Seq
 		body.Hashes = latestHashes(tx)
-		body.After, err = seqBeforeCheckIns(tx, rows)
+		body.After, err = register.SeqBefore(tx, rows, searchedEvents, checkInEvents...)
 		return err
 	})
 	if err != nil {
@@ -108,7 +110,7 @@ func (s *Pages) sendReplica(r *auth.Request) error {
 }
 
 // latestHashes returns the stored chain hashes of the latest events.
-func latestHashes(tx *store.ReadTx) map[uint64]string {
+func latestHashes(tx structure.Reader) map[uint64]string {
 	m := tx.Meta()
 	hashes := map[uint64]string{m.Seq: m.Chain.String()}
 	// The newest hash is known already. Add the hashedEvents-1 hashes before it, or fewer in a short history.
@@ -118,23 +120,6 @@ func latestHashes(tx *store.ReadTx) map[uint64]string {
 		}
 	}
 	return hashes
-}
-
-// seqBeforeCheckIns returns the number of the event that precedes the latest n check-ins. The search ends early at the
-// oldest stored event, or after searchedEvents events.
-func seqBeforeCheckIns(tx *store.ReadTx, n uint64) (uint64, error) {
-	m := tx.Meta()
-	seq := m.Seq
-	for ; n > 0 && seq >= m.FirstSeq && m.Seq-seq < searchedEvents; seq-- {
-		e, err := tx.Event(seq)
-		if err != nil {
-			return 0, err
-		}
-		if slices.Contains(checkInEvents, e.Type) {
-			n--
-		}
-	}
-	return seq, nil
 }
 
 // checkInEvents are the events that the page shows as rows: the possible decisions about a check-in (a tap).

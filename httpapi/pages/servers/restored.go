@@ -29,11 +29,11 @@ func (s *Pages) readRestored(r *page.Request, d *Restored) error {
 	d.HasAuthority, d.IsHosted = s.Address.Served().OffersAuthority(), s.Hosting.IsOn()
 	backlogs := s.Devices.Backlogs.Last(r.Context())
 	return r.ReadState(func(tx *access.Scope) error {
-		restore, err := backups.ReadRestore(tx.ReadTx)
+		restore, err := backups.ReadRestore(tx)
 		if err != nil {
 			return err
 		}
-		d.IsCopy, d.NoGate = restore.IsCopy, !settings.Gate.IsOn(tx.ReadTx)
+		d.IsCopy, d.NoGate = restore.IsCopy, !settings.Gate.IsOn(tx)
 		if restore.Until != 0 {
 			d.Until = page.Zone(tx.Params().Zone).Local(restore.Until)
 		}
@@ -41,7 +41,7 @@ func (s *Pages) readRestored(r *page.Request, d *Restored) error {
 		if d.Kiosks, err = readRestoredKiosks(tx, backlogs); err != nil {
 			return err
 		}
-		d.IsOpen, err = backups.HasOpenTasks(tx.ReadTx)
+		d.IsOpen, err = backups.HasOpenTasks(tx)
 		return err
 	})
 }
@@ -49,7 +49,7 @@ func (s *Pages) readRestored(r *page.Request, d *Restored) error {
 // readRestoredKiosks lists the kiosks (the check-in devices at the gate), which send their check-ins since the backup
 // again. backlogs contains what each kiosk has last reported about its unsent check-ins.
 func readRestoredKiosks(tx *access.Scope, backlogs map[uint64]activity.Backlog) (rows []RestoredKiosk, _ error) {
-	kiosks, err := resend.Kiosks(tx.ReadTx, backlogs)
+	kiosks, err := resend.Kiosks(tx, backlogs)
 	if err != nil {
 		return nil, err
 	}

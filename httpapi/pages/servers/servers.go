@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/site/servers"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // On these pages, an administrator adds servers to the cluster and removes them. To add a server, she creates a join
@@ -36,7 +36,7 @@ func (s *Pages) serverRoutes() []auth.Route {
 // default limit for clock skew.
 func (s *Pages) servers(r *page.Request) Servers {
 	skew := attendance.DefaultParams().Skew
-	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
+	if err := s.ReadStructure(r.Context(), cluster.Read{}, func(tx structure.Reader) error {
 		skew = tx.Params().Skew
 		return nil
 	}); err != nil {
@@ -83,7 +83,7 @@ func (s *Pages) readServers(r *page.Request, d *Servers) error {
 func (s *Pages) readAddServer(r *page.Request, d *AddServer) error {
 	d.Servers, d.Minutes = s.servers(r), int(servers.TokenLife.Minutes())
 	return r.ReadState(func(tx *access.Scope) (err error) {
-		d.Open, err = servers.Open(tx.ReadTx, attendance.MillisOf(r.Began))
+		d.Open, err = servers.Open(tx, attendance.MillisOf(r.Began))
 		return err
 	})
 }

@@ -1,7 +1,6 @@
 package servers
 
 import (
-	"math"
 	"strings"
 	"time"
 
@@ -12,9 +11,10 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/health"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/ui"
 	"github.com/hadir-school/hadir/ui/guide"
 )
@@ -59,17 +59,14 @@ func (s *Pages) readSinglePC(r *page.Request, d *SinglePC) error {
 // readPCState reads the last check-in. It returns the school's time zone, or UTC if that cannot be read.
 func (s *Pages) readPCState(r *page.Request, d *SinglePC) (page.Zone, error) {
 	zone := page.UTC
-	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
+	err := s.ReadStructure(r.Context(), cluster.Read{}, func(tx structure.Reader) error {
 		zone = page.Zone(tx.Params().Zone)
 		d.NoGate = !settings.Gate.IsOn(tx)
-		// The newest record of any day.
-		last, _, err := tx.Attendances(store.Query{To: math.MaxInt32, Limit: 1})
+		last, err := register.LatestCheckIn(tx)
 		if err != nil {
 			return err
 		}
-		if len(last) > 0 {
-			d.LastCheckIn = zone.Local(last[0].At)
-		}
+		d.LastCheckIn = zone.Local(last)
 		return nil
 	})
 	return zone, err

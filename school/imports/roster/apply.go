@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
@@ -57,10 +58,10 @@ func (r *run) makePlan(ctx context.Context, file *parser) error {
 		if r.mayHaveBegun, err = r.findEarlierRun(tx); err != nil {
 			return err
 		}
-		if r.plan, err = newPlan(tx.ReadTx, r.caller.User.ID, today, r.Options, file); err != nil {
+		if r.plan, err = newPlan(unchecked.Tx(tx), r.caller.User.ID, today, r.Options, file); err != nil {
 			return err
 		}
-		r.impact, err = r.readImpact(tx.ReadTx, today)
+		r.impact, err = r.readImpact(unchecked.Tx(tx), today)
 		return err
 	})
 	return err
@@ -69,7 +70,7 @@ func (r *run) makePlan(ctx context.Context, file *parser) error {
 // actID returns the id of the job's act. It returns 0 before the first change, and while a node of the cluster does not
 // know acts.
 func (r *run) actID(tx *access.Scope) uint64 {
-	return tx.ActNamed(r.caller.Principal(), attendance.NameAct(attendance.ImportAct, r.job))
+	return unchecked.Tx(tx).ActNamed(r.caller.Principal(), attendance.NameAct(attendance.ImportAct, r.job))
 }
 
 // findEarlierRun reports whether an earlier run of the job may have made changes. While the cluster does not know acts,
@@ -79,7 +80,7 @@ func (r *run) findEarlierRun(tx *access.Scope) (bool, error) {
 		return r.resumed != 0, nil
 	}
 	for seq := tx.Meta().Seq; seq > 0; seq-- {
-		switch e, err := tx.Event(seq); {
+		switch e, err := unchecked.Tx(tx).Event(seq); {
 		case errors.Is(err, store.ErrNotFound):
 			return false, nil
 		case err != nil || e.Index <= r.MinIndex:
@@ -249,7 +250,7 @@ func (r *run) put(ctx context.Context, w *work) (uint64, error) {
 		return r.step(ctx, w.put)
 	}
 	return r.createOnce(ctx, w.key, w.put, func(s *access.Scope, id uint64) (bool, error) {
-		u, err := s.User(id)
+		u, err := unchecked.Tx(s).User(id)
 		if err != nil {
 			return false, err
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/school/settings"
@@ -31,12 +32,12 @@ func ReadDownload(s *access.Scope, f people.DirectoryFilter) (Download, error) {
 		return Download{}, err
 	}
 
-	d := Download{hasGate: settings.Gate.IsOn(s.ReadTx)}
+	d := Download{hasGate: settings.Gate.IsOn(s)}
 	for _, u := range found.Users {
 		if u.Erased {
 			continue
 		}
-		l, err := readListing(s.ReadTx, u.WithoutPlaceholders())
+		l, err := readListing(unchecked.Tx(s), u.WithoutPlaceholders())
 		if err != nil {
 			return Download{}, err
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 )
 
@@ -180,7 +181,7 @@ func (r *run) putGuardian(ctx context.Context, c guardianChange) error {
 	// The key was used before. Check that the guardian is really stored.
 	var stored []attendance.Guardian
 	_, err = r.caller.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		stored, err = s.GuardiansOf(c.UserID)
+		stored, err = unchecked.Tx(s).GuardiansOf(c.UserID)
 		return err
 	})
 	if err == nil && !slices.Contains(stored, c.Guardian) { // It was deleted or changed since.

@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/admin"
 )
@@ -220,7 +221,7 @@ func (s spec) consistency() cluster.Read {
 }
 
 func (m *Importer) today(tx *access.Scope) attendance.Day {
-	return tx.DayAt(attendance.MillisOf(m.Clock.Now()))
+	return unchecked.Tx(tx).DayAt(attendance.MillisOf(m.Clock.Now()))
 }
 
 // Recent returns the imports that the reachable nodes still keep, newest first. It omits dry runs.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/store"
@@ -73,7 +74,7 @@ func ReadChild(
 	if c.person, err = register.ReadPerson(s, s.Viewer.ID, c.Days); err != nil {
 		return c, err
 	}
-	c.person = c.person.AsShown(s.ReadTx)
+	c.person = c.person.AsShown(s)
 	if hours := running.Facts.Sessions(c.Session.Day); len(hours) > 0 {
 		c.hasEnded = s.Now() >= s.Params().Zone.At(c.Session.Day, hours[len(hours)-1].End)
 	}
@@ -117,7 +118,7 @@ func (c *Child) readClass(s *access.Scope) error {
 			continue
 		}
 		c.Class = cmp.Or(c.Class, g.Name)
-		acting, err := access.ActingTeachers(s.ReadTx, id, s.Today())
+		acting, err := access.ActingTeachers(unchecked.Tx(s), id, s.Today())
 		if err != nil {
 			return err
 		}
@@ -125,7 +126,7 @@ func (c *Child) readClass(s *access.Scope) error {
 			c.Acting = append(c.Acting, u.Name)
 		}
 		for _, teacher := range s.PeopleOf(id, store.Responsible) {
-			u, err := s.User(teacher)
+			u, err := unchecked.Tx(s).User(teacher)
 			if err != nil {
 				return err
 			}

@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/store"
@@ -46,7 +47,7 @@ type Leave struct {
 // FirstDays returns the days on which a leave may begin.
 func FirstDays(s *access.Scope) (attendance.Dates, error) {
 	today := s.Today()
-	first, err := s.FirstRecentDay(today)
+	first, err := unchecked.Tx(s).FirstRecentDay(today)
 	if err != nil {
 		return attendance.Dates{}, err
 	}
@@ -133,7 +134,7 @@ func checkRequest(
 // log.
 func isAnswered(s *access.Scope, c *access.Caller, key string, note attendance.Note) (bool, error) {
 	put := attendance.PutFact{Content: note}
-	first, known, err := s.Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: put})
+	first, known, err := unchecked.Tx(s).Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: put})
 	if errors.Is(err, store.ErrKeyReused) {
 		return true, access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.KeyReused})
 	}

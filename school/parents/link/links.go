@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
@@ -35,7 +36,7 @@ func ReadSlip(s *access.Scope, pupil uint64) (Slip, error) {
 	if err := s.NeedToChangeGuardians(pupil); err != nil {
 		return Slip{}, err
 	}
-	u, err := s.User(pupil)
+	u, err := unchecked.Tx(s).User(pupil)
 	if err != nil {
 		return Slip{}, err
 	}
@@ -58,15 +59,15 @@ func RecordShown(ctx context.Context, c *access.Caller, group uint64, slips ...S
 }
 
 func slipOf(s *access.Scope, pupil attendance.User) (Slip, error) {
-	link, _, err := s.Link(pupil.ID)
+	link, _, err := unchecked.Tx(s).Link(pupil.ID)
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return Slip{}, err
 	}
-	phones, err := phonesOf(s.ReadTx, pupil.ID)
+	phones, err := phonesOf(unchecked.Tx(s), pupil.ID)
 	if err != nil {
 		return Slip{}, err
 	}
-	expiry, err := s.SlipExpiry(link, s.Today())
+	expiry, err := unchecked.Tx(s).SlipExpiry(link, s.Today())
 	if err != nil {
 		return Slip{}, err
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -29,7 +30,7 @@ func (r Request) Waits() bool { return r.State == attendance.Requested && r.Prog
 
 // requestsOf returns the requests of the viewer's guardians that overlap days, the newest first.
 func requestsOf(s *access.Scope, days attendance.DayRange) (all []Request, err error) {
-	stored, err := s.FactsAbout(s.Viewer.ID, days)
+	stored, err := unchecked.Tx(s).FactsAbout(s.Viewer.ID, days)
 	if err != nil {
 		return nil, err
 	}
@@ -77,7 +78,7 @@ func (r *Request) read(s *access.Scope) (err error) {
 	if err != nil {
 		return err
 	}
-	change, err := s.Event(r.Seq)
+	change, err := unchecked.Tx(s).Event(r.Seq)
 	if err != nil && !errors.Is(err, store.ErrNotFound) { // The event may be pruned.
 		return err
 	}
@@ -110,7 +111,7 @@ func (r *Request) findSending(s *access.Scope, change attendance.Event) (attenda
 		return change, nil
 	}
 
-	ended, err := s.EndedEntries(r.UserID, r.Days())
+	ended, err := unchecked.Tx(s).EndedEntries(r.UserID, r.Days())
 	if err != nil {
 		return attendance.Event{}, err
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
@@ -39,7 +40,7 @@ func Withdraw(ctx context.Context, c *access.Caller, id uint64) (withdrawn atten
 // planWithdrawal returns the part of a request that is withdrawn, and the command that withdraws it. The command is
 // zero if that has already happened.
 func planWithdrawal(s *access.Scope, id uint64) (withdrawn attendance.Note, put attendance.PutFact, _ error) {
-	f, err := s.Fact(attendance.NoteFact, id)
+	f, err := unchecked.Tx(s).Fact(attendance.NoteFact, id)
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return withdrawn, put, err
 	}
@@ -98,7 +99,7 @@ func Withdrawable(s *access.Scope, n attendance.Note) (attendance.Note, bool, er
 	}
 
 	days := n.Days().Within(s.Today().Onwards())
-	child, err := s.ScheduleOf(s.Viewer, days)
+	child, err := unchecked.Tx(s).ScheduleOf(s.Viewer, days)
 	if err != nil {
 		return attendance.Note{}, false, err
 	}
@@ -109,7 +110,7 @@ func Withdrawable(s *access.Scope, n attendance.Note) (attendance.Note, bool, er
 	if isUnderWay {
 		days.Since = s.Today() + 1
 	}
-	closed, err := recap.ClosedMonths(s.ReadTx, n.UserID, n.Days())
+	closed, err := recap.ClosedMonths(unchecked.Tx(s), n.UserID, n.Days())
 	if err != nil {
 		return attendance.Note{}, false, err
 	}
@@ -155,7 +156,7 @@ func hasBegunToday(s *access.Scope, child *attendance.EvalInput, n attendance.No
 // hasRollCall reports whether the roll of one of the groups was taken on a day.
 func hasRollCall(s *access.Scope, groups []uint64, day attendance.Day) (bool, error) {
 	for _, group := range groups {
-		calls, err := s.RollCalls(group, day.Only())
+		calls, err := unchecked.Tx(s).RollCalls(group, day.Only())
 		if err != nil || len(calls) > 0 {
 			return len(calls) > 0, err
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/store"
@@ -93,7 +94,7 @@ func (a Answer) changes(s *access.Scope, v *view) (changed []store.Notice, err e
 		return nil, err
 	}
 	if a.Act == Send { // A restored copy must send nothing while the original server may be running.
-		if err := backups.RefuseCopy(s.ReadTx); err != nil {
+		if err := backups.RefuseCopy(unchecked.Tx(s)); err != nil {
 			return nil, err
 		}
 	}

@@ -8,9 +8,10 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/items"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // A guardian may subscribe to a message at each arrival and departure of the child, on the page behind the pupil's
@@ -30,9 +31,9 @@ type Offer struct {
 
 // ReadOffer returns the subscription status for the number with which the caller, a guardian, has opened the link.
 func ReadOffer(s *access.Scope, c *access.Caller, keys items.Keys) (o Offer, err error) {
-	settings, errSettings := settingsInForce(s.ReadTx, keys)
-	link, _, errLink := s.Link(c.Child)
-	guardians, err := s.Guardians(c.Child)
+	settings, errSettings := settingsInForce(unchecked.Tx(s), keys)
+	link, _, errLink := unchecked.Tx(s).Link(c.Child)
+	guardians, err := unchecked.Tx(s).Guardians(c.Child)
 	if err := errors.Join(errSettings, errLink, err); err != nil {
 		return o, err
 	}
@@ -89,7 +90,8 @@ type Load struct {
 }
 
 // ReadLoad counts the phone numbers that are subscribed to arrival messages, and those that could be.
-func ReadLoad(tx *store.ReadTx) (l Load, err error) {
+func ReadLoad(state structure.Reader) (l Load, err error) {
+	tx := unchecked.Tx(state)
 	counted := make(map[uint64]bool)
 	// There is one row for each guardian, and its Subject is the pupil.
 	for row := range tx.FactRows(attendance.GuardianFact, 0) {

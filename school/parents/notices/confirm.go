@@ -6,6 +6,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -111,8 +113,11 @@ func (p plan) isAskedFor(key attendance.NoticeKey) bool {
 
 // HasFailedConfirmation reports whether the confirmation of a pupil's request has failed, and no phone was sent one.
 // The teacher who decides the request must then call the guardians.
-func HasFailedConfirmation(tx *store.ReadTx, pupil, request uint64) (bool, error) {
-	all, err := tx.Bulletins(pupil)
+func HasFailedConfirmation(s *access.Scope, pupil, request uint64) (bool, error) {
+	if err := s.NeedWithinReach(pupil); err != nil {
+		return false, err
+	}
+	all, err := unchecked.Tx(s).Bulletins(pupil)
 	if err != nil {
 		return false, err
 	}

@@ -7,7 +7,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/gateway"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/schooltest"
 )
 
 // requestFromLink sends a request of pupil 1 for Monday. The function that it returns changes its state.
@@ -33,13 +34,13 @@ func (s *school) confirmation() string {
 
 func (s *school) wantFailedConfirmation(request uint64, want bool) {
 	s.T.Helper()
-	s.Must(s.State.View(func(tx *store.ReadTx) error {
-		got, err := HasFailedConfirmation(tx, 1, request)
-		if got != want {
-			s.T.Errorf("the confirmation has failed: %t, want %t", got, want)
-		}
-		return err
-	}))
+	got, err := schooltest.Read(s.School, 1, func(scope *access.Scope) (bool, error) {
+		return HasFailedConfirmation(scope, 1, request)
+	})
+	s.Must(err)
+	if got != want {
+		s.T.Errorf("the confirmation has failed: %t, want %t", got, want)
+	}
 }
 
 func TestRequestWithAGapIsConfirmedOnceWithItsDays(t *testing.T) {

@@ -13,8 +13,10 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -116,7 +118,7 @@ func List(s *access.Scope, f Filter, report *Report) (items []Item, err error) {
 	if isDated && !seesAll && days.Within(window(s.Today())).IsEmpty() {
 		return nil, errNotCurrent
 	}
-	stored, err := s.Notices(days)
+	stored, err := unchecked.Tx(s).Notices(days)
 	if err != nil {
 		return nil, err
 	}
@@ -151,7 +153,8 @@ func (f Filter) selects(item Item) bool {
 }
 
 // AddNames sets the names in items.
-func AddNames(tx *store.ReadTx, items []Item) error {
+func AddNames(state structure.Reader, items []Item) error {
+	tx := unchecked.Tx(state)
 	for i := range items {
 		item := &items[i]
 		pupil, errPupil := tx.User(item.UserID)
@@ -182,8 +185,11 @@ func GatewayFault(items []Item) (fault string) {
 }
 
 // HasPhone reports whether a message about a pupil can reach a guardian.
-func HasPhone(tx *store.ReadTx, pupil uint64) (bool, error) {
-	phones, err := phonesOf(tx, pupil)
+func HasPhone(s *access.Scope, pupil uint64) (bool, error) {
+	if err := s.NeedWithinReach(pupil); err != nil {
+		return false, err
+	}
+	phones, err := phonesOf(unchecked.Tx(s), pupil)
 	return len(phones) > 0, err
 }
 
@@ -305,7 +311,7 @@ func (d Decision) pending(s *access.Scope) ([]store.Notice, error) {
 		return nil, err
 	}
 	if !d.Discard { // A restored copy must send nothing while the original server may be running.
-		if err := backups.RefuseCopy(s.ReadTx); err != nil {
+		if err := backups.RefuseCopy(unchecked.Tx(s)); err != nil {
 			return nil, err
 		}
 	}
@@ -316,7 +322,7 @@ func (d Decision) pending(s *access.Scope) ([]store.Notice, error) {
 
 	var all []store.Notice
 	for _, id := range d.IDs {
-		n, err := s.Notice(id)
+		n, err := unchecked.Tx(s).Notice(id)
 		if err != nil {
 			return nil, err
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 )
@@ -232,7 +233,7 @@ func (in holdChecker) absenceDoubts(t classCounts, pupil pupilState) []Hold {
 // message is held because a check-in may be missing, or was held for that reason until it expired. Gateway errors do
 // not count. The report is from [Sender.LeadersReport].
 func IsInDoubt(s *access.Scope, pupil uint64, day attendance.Day, session uint8, report *Report) (bool, error) {
-	v := newView(s.ReadTx, Settings{}, s.Now())
+	v := newView(unchecked.Tx(s), Settings{}, s.Now())
 	p, err := v.plan(pupil, day)
 	if err != nil || p.code(session) != attendance.Absent {
 		return false, err

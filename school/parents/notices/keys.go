@@ -14,11 +14,13 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	switches "github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -53,8 +55,8 @@ var (
 )
 
 // CanSendKeys reports whether the school has what keys need: messages, and an address that opens from home.
-func CanSendKeys(tx *store.ReadTx, keys items.Keys, h hosting.Hosting) (bool, error) {
-	settings, err := settingsInForce(tx, keys)
+func CanSendKeys(tx structure.Reader, keys items.Keys, h hosting.Hosting) (bool, error) {
+	settings, err := settingsInForce(unchecked.Tx(tx), keys)
 	if err != nil {
 		return false, err
 	}
@@ -66,7 +68,7 @@ func CanSendKeys(tx *store.ReadTx, keys items.Keys, h hosting.Hosting) (bool, er
 }
 
 // OffersKeys reports whether guardians may request a key.
-func OffersKeys(tx *store.ReadTx, keys items.Keys, h hosting.Hosting) (bool, error) {
+func OffersKeys(tx structure.Reader, keys items.Keys, h hosting.Hosting) (bool, error) {
 	if !switches.GuardianKeys.IsOn(tx) {
 		return false, nil
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
@@ -53,7 +54,7 @@ func (s *Sender) beginKeeping(ctx context.Context) error {
 
 // keptFilter returns a function that reports whether a notice is recent enough to be an open item.
 func keptFilter(s *access.Scope) (func(store.Notice) bool, error) {
-	since, version, err := keptSince.Get(s.ReadTx)
+	since, version, err := keptSince.Get(unchecked.Tx(s))
 	if err != nil {
 		return nil, err
 	}
@@ -156,7 +157,7 @@ func (all ContactStatuses) Unattended(tx *access.Scope) (left ContactStatuses, e
 	for _, t := range all {
 		var teachers []attendance.User
 		for _, id := range tx.PeopleOf(t.GroupID, store.Responsible) {
-			u, err := tx.User(id)
+			u, err := unchecked.Tx(tx).User(id)
 			if err != nil {
 				return nil, err
 			}
@@ -171,11 +172,11 @@ func (all ContactStatuses) Unattended(tx *access.Scope) (left ContactStatuses, e
 
 // readersView returns a view for a request on any node, with the settings that are in force.
 func readersView(tx *access.Scope, keys items.Keys) (*view, error) {
-	settings, err := settingsInForce(tx.ReadTx, keys)
+	settings, err := settingsInForce(unchecked.Tx(tx), keys)
 	if err != nil {
 		return nil, err
 	}
-	return newView(tx.ReadTx, settings, tx.Now()), nil
+	return newView(unchecked.Tx(tx), settings, tx.Now()), nil
 }
 
 // missingIn returns the pupils who are known to be absent from their running session.

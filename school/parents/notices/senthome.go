@@ -6,6 +6,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -26,8 +28,11 @@ func isAboutIllness(n store.Notice) bool {
 
 // HasFailedSentHome reports whether the message that a pupil was sent home ill on a day has failed, and no phone was
 // sent one. A message that was retracted does not count.
-func HasFailedSentHome(tx *store.ReadTx, pupil uint64, day attendance.Day) (bool, error) {
-	all, err := tx.Bulletins(pupil)
+func HasFailedSentHome(s *access.Scope, pupil uint64, day attendance.Day) (bool, error) {
+	if err := s.NeedWithinReach(pupil); err != nil {
+		return false, err
+	}
+	all, err := unchecked.Tx(s).Bulletins(pupil)
 	if err != nil {
 		return false, err
 	}

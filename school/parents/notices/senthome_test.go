@@ -7,7 +7,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/gateway"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/schooltest"
 )
 
 const (
@@ -148,13 +149,13 @@ func TestFailedIllnessIsKnownUntilOneIsSent(t *testing.T) {
 	s := newCaringSchool(t)
 	wantFailed := func(want bool) {
 		t.Helper()
-		s.Must(s.State.View(func(tx *store.ReadTx) error {
-			got, err := HasFailedSentHome(tx, 1, s.monday)
-			if err == nil && got != want {
-				t.Errorf("the message has failed: %t, want %t", got, want)
-			}
-			return err
-		}))
+		got, err := schooltest.Read(s.School, 1, func(scope *access.Scope) (bool, error) {
+			return HasFailedSentHome(scope, 1, s.monday)
+		})
+		s.Must(err)
+		if got != want {
+			t.Errorf("the message has failed: %t, want %t", got, want)
+		}
 	}
 	s.remove(attendance.NoteFact, s.sendHome(time.Minute))
 	s.runFor(2 * time.Minute)

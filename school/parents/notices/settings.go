@@ -12,9 +12,11 @@ import (
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui/texts"
 )
@@ -49,8 +51,8 @@ func SettingsItem(keys items.Keys) items.Of[Settings] { return items.Secret[Sett
 
 // StoredSettings returns the settings, or the defaults. If this node's keys cannot decrypt them, it returns the
 // defaults and items.ErrSealed.
-func StoredSettings(tx *store.ReadTx, keys items.Keys) (Settings, error) {
-	s, version, err := SettingsItem(keys).Get(tx)
+func StoredSettings(tx structure.Reader, keys items.Keys) (Settings, error) {
+	s, version, err := SettingsItem(keys).Get(unchecked.Tx(tx))
 	if version == 0 || err != nil {
 		return Settings{Pause: DefaultPause, Language: Indonesian}, err
 	}

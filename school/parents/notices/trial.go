@@ -11,11 +11,12 @@ import (
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/school/site/items"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // A trial is a test message that checks the settings of the gateway, the service that delivers WhatsApp or SMS
@@ -51,10 +52,10 @@ func TryGateway(
 	var sample Case
 	// Read the settings and the values for the text. Settings that cannot be decrypted count as no gateway.
 	if _, err := c.Read(ctx, cluster.Read{Consistency: cluster.Strong}, func(tx *access.Scope) (err error) {
-		if err := backups.RefuseCopy(tx.ReadTx); err != nil { // A restored copy sends nothing.
+		if err := backups.RefuseCopy(unchecked.Tx(tx)); err != nil { // A restored copy sends nothing.
 			return err
 		}
-		way, err := home.Read(tx.ReadTx, tx.Hosting())
+		way, err := home.Read(tx, tx.Hosting())
 		if err != nil {
 			return err
 		}
@@ -62,7 +63,7 @@ func TryGateway(
 			Class: "7A", School: tx.Params().School, Day: tx.Today(), Zone: tx.Params().Zone, Now: tx.Now(),
 			Page: cmp.Or(way.Origin(), "https://example.org") + "/",
 		}
-		s, err = StoredSettings(tx.ReadTx, keys)
+		s, err = StoredSettings(tx, keys)
 		return err
 	}); err != nil && !errors.Is(err, items.ErrSealed) {
 		return t, err
@@ -106,8 +107,8 @@ func ConfirmTrial(ctx context.Context, c *access.Caller, keys items.Keys, shape 
 }
 
 // NeedsTrial reports whether messages go through a gateway whose sign of a success is unknown.
-func NeedsTrial(tx *store.ReadTx, keys items.Keys) (bool, error) {
-	s, err := settingsInForce(tx, keys)
+func NeedsTrial(tx structure.Reader, keys items.Keys) (bool, error) {
+	s, err := settingsInForce(unchecked.Tx(tx), keys)
 	if err != nil {
 		return false, err
 	}

@@ -7,6 +7,8 @@ import (
 	"sync"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -407,9 +409,20 @@ func (p *person) addTo(to Count, n int) Count {
 	return to
 }
 
-// OfUser returns the statistics of one user's records on a day, and what the user adds to the totals of
+// Stats returns the statistics of the day of totals. For a caller who sees no one else, both results count only the
+// caller.
+func Stats(s *access.Scope, totals Totals) (stats store.DayStats, _ Totals, err error) {
+	tx := unchecked.Tx(s)
+	if s.Reach() > access.Own {
+		return tx.Stats(totals.Day), totals, nil
+	}
+	stats, totals.People, err = ofUser(tx, totals.Day, s.Viewer.ID, s.Now())
+	return stats, totals, err
+}
+
+// ofUser returns the statistics of one user's records on a day, and what the user adds to the totals of
 // [Counter.Step]. The statistics leave out decisions without a record.
-func OfUser(tx *store.ReadTx, day attendance.Day, user uint64, now attendance.Millis) (store.DayStats, Count, error) {
+func ofUser(tx *store.ReadTx, day attendance.Day, user uint64, now attendance.Millis) (store.DayStats, Count, error) {
 	stats := store.NewDayStats()
 	register, err := tx.Register(day.Only())
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/items"
 )
@@ -53,7 +54,7 @@ func ConfirmSchool(ctx context.Context, c *access.Caller, dates attendance.Dates
 func (x *Index) EnterDayOff(ctx context.Context, c *access.Caller, key, name string, dates attendance.Dates) error {
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		// A retry skips the check, because its first attempt may already have resolved the question.
-		_, isRetry, err := s.Key(c.Principal(), key)
+		_, isRetry, err := unchecked.Tx(s).Key(c.Principal(), key)
 		if err != nil || isRetry {
 			return err
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -27,11 +28,11 @@ func (x *Index) Recent(s *access.Scope, class attendance.Group) ([]Session, erro
 	if class.Kind != attendance.Class {
 		return nil, nil
 	}
-	open, err := openDays(s.ReadTx, class.ID, days)
+	open, err := openDays(unchecked.Tx(s), class.ID, days)
 	if err != nil {
 		return nil, err
 	}
-	states, err := x.read(s.ReadTx, class.ID, days, s.Now())
+	states, err := x.read(unchecked.Tx(s), class.ID, days, s.Now())
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +45,7 @@ func (x *Index) Recent(s *access.Scope, class attendance.Group) ([]Session, erro
 	}
 
 	for i, session := range all {
-		_, err := s.RollCall(class.ID, session.Day, session.Number)
+		_, err := unchecked.Tx(s).RollCall(class.ID, session.Day, session.Number)
 		if err != nil && !errors.Is(err, store.ErrNotFound) {
 			return nil, err
 		}
@@ -113,7 +114,7 @@ func (x *Index) SchoolDuring(s *access.Scope, days attendance.DayRange) (school 
 	if err != nil {
 		return school, err
 	}
-	confirmed, _, err := schoolDays.Get(s.ReadTx)
+	confirmed, _, err := schoolDays.Get(unchecked.Tx(s))
 	if err != nil {
 		return school, err
 	}
@@ -151,7 +152,7 @@ func (x *Index) SchoolDuring(s *access.Scope, days attendance.DayRange) (school 
 
 // classesDuring returns the classes that existed on the given days, sorted by [grade.Sort].
 func classesDuring(s *access.Scope, days attendance.DayRange) ([]attendance.Group, error) {
-	classes, err := s.GroupsDuring(days)
+	classes, err := unchecked.Tx(s).GroupsDuring(days)
 	if err != nil {
 		return nil, err
 	}
@@ -170,7 +171,7 @@ func (x *Index) readSchool(s *access.Scope, days attendance.DayRange) ([]schoolD
 
 	all := make([]schoolDay, days.Len())
 	for _, class := range classes {
-		open, err := openDays(s.ReadTx, class.ID, days)
+		open, err := openDays(unchecked.Tx(s), class.ID, days)
 		if err != nil {
 			return nil, err
 		}
@@ -179,7 +180,7 @@ func (x *Index) readSchool(s *access.Scope, days attendance.DayRange) ([]schoolD
 		}
 
 		for _, p := range open {
-			states, err := x.read(s.ReadTx, class.ID, p, s.Now())
+			states, err := x.read(unchecked.Tx(s), class.ID, p, s.Now())
 			if err != nil {
 				return nil, err
 			}

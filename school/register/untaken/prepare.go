@@ -3,6 +3,7 @@ package untaken
 import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // Progress counts the classes whose past days are cached.
@@ -24,7 +25,7 @@ func (x *Index) Prepare(s *access.Scope, maxCodes int) (Progress, error) {
 
 	progress := Progress{Classes: len(classes)}
 	for _, class := range classes {
-		open, err := openDays(s.ReadTx, class.ID, days)
+		open, err := openDays(unchecked.Tx(s), class.ID, days)
 		if err != nil {
 			return Progress{}, err
 		}
@@ -42,7 +43,7 @@ func (x *Index) Prepare(s *access.Scope, maxCodes int) (Progress, error) {
 			continue
 		}
 		for _, p := range open {
-			if _, err := x.read(s.ReadTx, class.ID, p, s.Now()); err != nil {
+			if _, err := x.read(unchecked.Tx(s), class.ID, p, s.Now()); err != nil {
 				return Progress{}, err
 			}
 		}
@@ -63,7 +64,7 @@ func (x *Index) countMissing(s *access.Scope, class uint64, days attendance.DayS
 	for _, p := range uncached {
 		for day := p.Since; day < p.Until; day = day.Month().Until {
 			month := day.Month().Within(p)
-			members, err := s.MembersDuring(class, month)
+			members, err := unchecked.Tx(s).MembersDuring(class, month)
 			if err != nil {
 				return 0, err
 			}
@@ -78,13 +79,13 @@ func (x *Index) countMissing(s *access.Scope, class uint64, days attendance.DayS
 func (x *Index) uncached(s *access.Scope, class uint64, days attendance.DaySet) (all attendance.DaySet, _ error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if err := x.follow(s.ReadTx); err != nil {
+	if err := x.follow(unchecked.Tx(s)); err != nil {
 		return nil, err
 	}
 
 	for _, p := range days {
 		for day := p.Since; day < p.Until; day++ {
-			if _, ok := x.classes[class][day]; !ok && cacheMinute(s.ReadTx, day, s.Now()) == 0 {
+			if _, ok := x.classes[class][day]; !ok && cacheMinute(unchecked.Tx(s), day, s.Now()) == 0 {
 				all = all.With(day.Only())
 			}
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
@@ -40,7 +41,7 @@ func ReadDay(ctx context.Context, s *access.Scope, day attendance.Day) (Day, err
 
 	d := Day{Day: day, School: s.Params().School, IsWhole: s.ToSeeRecaps(day.Only()).AllPupils()}
 	classes := recap.SchoolOf(sheets).Classes
-	isOld, err := recap.IsInOldMonth(s.ReadTx, classes, day)
+	isOld, err := recap.IsInOldMonth(unchecked.Tx(s), classes, day)
 	if err != nil {
 		return Day{}, err
 	}

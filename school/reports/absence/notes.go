@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
@@ -47,7 +48,7 @@ func ReadNotes(ctx context.Context, s *access.Scope, group uint64, days attendan
 
 // notesOf returns the notes of one person for [ReadNotes], ordered by their first day. row.Days begins at days.Since.
 func notesOf(s *access.Scope, row recap.Row, days attendance.DayRange) (notes []NoteRow, _ error) {
-	stored, err := s.FactsAbout(row.ID, days)
+	stored, err := unchecked.Tx(s).FactsAbout(row.ID, days)
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/timesheet"
 	"github.com/hadir-school/hadir/school/settings"
@@ -40,7 +41,7 @@ func ReadHours(ctx context.Context, s *access.Scope, group recap.Sheet) ([]Hours
 func (m Month) appendHours(ctx context.Context, s *access.Scope, all []Hours, department uint64) ([]Hours, error) {
 	sel := timesheet.Selection{GroupID: department, Days: m.Days, View: timesheet.TotalsView}
 	report, err := timesheet.Read(ctx, s, sel)
-	if err != nil || (report.Totals.Worked == 0 && !settings.Gate.IsOn(s.ReadTx)) {
+	if err != nil || (report.Totals.Worked == 0 && !settings.Gate.IsOn(s)) {
 		return all, err
 	}
 
@@ -74,7 +75,7 @@ func hoursOf(sheet timesheet.Sheet) Hours {
 func (m Month) readDisputes(s *access.Scope, register *store.Register, group recap.Sheet) (Roll, error) {
 	disputed := Roll{GroupID: group.GroupID, Name: group.Name}
 	for _, row := range group.Rows {
-		marks, err := s.Observations(row.ID, m.Days)
+		marks, err := unchecked.Tx(s).Observations(row.ID, m.Days)
 		if err != nil {
 			return Roll{}, err
 		}

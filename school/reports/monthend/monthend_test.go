@@ -62,7 +62,7 @@ func newSchool(t *testing.T) *school {
 func (s *school) want(want Progress) {
 	s.T.Helper()
 	_, err := s.Caller(s.admin).Read(s.T.Context(), cluster.Read{}, func(tx *access.Scope) error {
-		got, err := ReadProgress(tx.ReadTx, november)
+		got, err := ReadProgress(tx, november)
 		if err != nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
 )
@@ -57,7 +58,7 @@ func (o Open) Len() int {
 // ReadOpen returns the outstanding tasks of the classes and departments that are not closed yet. s must be the scope
 // with which m was read.
 func (m Month) ReadOpen(ctx context.Context, s *access.Scope) (o Open, err error) {
-	register, err := s.Register(m.Days)
+	register, err := unchecked.Tx(s).Register(m.Days)
 	if err != nil {
 		return o, err
 	}
@@ -106,7 +107,7 @@ func (m Month) ReadOpen(ctx context.Context, s *access.Scope) (o Open, err error
 		return o, nil
 	}
 
-	o.Lines, err = m.countWaitingLines(s.ReadTx)
+	o.Lines, err = m.countWaitingLines(unchecked.Tx(s))
 	if err != nil {
 		return o, err
 	}
@@ -143,11 +144,11 @@ func (m Month) readGap(s *access.Scope, register *store.Register, row recap.Row)
 // readRequests returns the undecided leave requests of the given people that overlap the month.
 func (m Month) readRequests(s *access.Scope, people map[uint64]bool) (open []attendance.Fact, err error) {
 	// Leave requests are stored as notes. Filter them by their index rows first, so that few must be decoded.
-	for row := range s.FactRows(attendance.NoteFact, 0) {
+	for row := range unchecked.Tx(s).FactRows(attendance.NoteFact, 0) {
 		if row.Until <= m.Days.Since || !people[row.Subject] {
 			continue
 		}
-		f, err := s.Fact(attendance.NoteFact, row.ID)
+		f, err := unchecked.Tx(s).Fact(attendance.NoteFact, row.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -5,6 +5,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -17,7 +19,8 @@ type Progress struct {
 
 // ReadProgress returns the progress of a month. It reads about one person for each group that is not closed, so it is
 // cheap enough for a reminder on a page that is opened often. It checks no permissions.
-func ReadProgress(tx *store.ReadTx, month attendance.DayRange) (p Progress, err error) {
+func ReadProgress(state structure.Reader, month attendance.DayRange) (p Progress, err error) {
+	tx := unchecked.Tx(state)
 	if tx.Params().CountsFrom >= month.Until { // The school began to count attendance only after this month.
 		return p, nil
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -71,7 +72,7 @@ func (x *ChangeIndex) Read(ctx context.Context, s *access.Scope, maxRows int) (C
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if err := x.follow(s.ReadTx); err != nil {
+	if err := x.follow(unchecked.Tx(s)); err != nil {
 		return Changes{}, err
 	}
 	if s.Meta().Seq < x.follower.Seq() { // s is older than the index, so it must not add results.
@@ -80,7 +81,7 @@ func (x *ChangeIndex) Read(ctx context.Context, s *access.Scope, maxRows int) (C
 
 	var changes Changes
 	groups := make(map[attendance.DayRange][]string)
-	for _, key := range closedSheets(s.ReadTx) {
+	for _, key := range closedSheets(unchecked.Tx(s)) {
 		if !x.checked[key].isCurrent && maxRows > 0 {
 			rows, err := x.check(ctx, s, key)
 			if err != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -145,7 +146,7 @@ func readDecided(ctx context.Context, c *access.Caller, r reader) (sheets []Shee
 		if err != nil {
 			return err
 		}
-		typedFor, err := typedPrincipal(s.ReadTx)
+		typedFor, err := typedPrincipal(unchecked.Tx(s))
 		if err != nil {
 			return err
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // Contents lists the groups of a selection without computing attendance codes, so that a caller can read their sheets
@@ -39,12 +40,12 @@ func ReadContents(s *access.Scope, sel Selection) (Contents, error) {
 }
 
 func (r reader) entry(g attendance.Group) (Entry, error) {
-	members, err := r.MembersDuring(g.ID, r.Days)
+	members, err := unchecked.Tx(r).MembersDuring(g.ID, r.Days)
 	if err != nil {
 		return Entry{}, err
 	}
 	for _, id := range members {
-		u, err := r.User(id)
+		u, err := unchecked.Tx(r).User(id)
 		if err != nil {
 			return Entry{}, err
 		}

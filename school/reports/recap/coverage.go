@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -40,7 +42,7 @@ func CoverageOf(sheets ...Sheet) (c attendance.Coverage) {
 
 // ReadCoverage returns the combined coverage of some groups. It is for reports that have no sheets, because it computes
 // no attendance codes.
-func ReadCoverage(tx *store.ReadTx, days attendance.DayRange, groups ...uint64) (c attendance.Coverage, _ error) {
+func ReadCoverage(tx structure.Reader, days attendance.DayRange, groups ...uint64) (c attendance.Coverage, _ error) {
 	// site contains the school's calendar and schedules. It is evaluated with the membership of one person at a time.
 	site, err := tx.SiteFacts(days.Widen(1))
 	if err != nil {
@@ -48,7 +50,7 @@ func ReadCoverage(tx *store.ReadTx, days attendance.DayRange, groups ...uint64) 
 	}
 
 	for _, group := range groups {
-		all, err := tx.MembershipsIn(group)
+		all, err := unchecked.Tx(tx).MembershipsIn(group)
 		if err != nil {
 			return c, err
 		}

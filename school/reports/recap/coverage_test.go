@@ -45,7 +45,7 @@ func TestSheetsNameTheFirstCountedDay(t *testing.T) {
 		}
 
 		for days, want := range map[attendance.DayRange]string{attended.Month(): sinceSetUp, s.Today().Month(): ""} {
-			c, err := recap.ReadCoverage(scope.ReadTx, days, class)
+			c, err := recap.ReadCoverage(scope, days, class)
 			s.Must(err)
 			if got := recap.CoverageNote(c, l); got != want {
 				t.Errorf("%v: %q, want %q", days, got, want)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
@@ -24,7 +25,7 @@ func (r reader) readEarlierTotals(row *Row, facts *attendance.EvalInput, group u
 	if row.Role != attendance.Student || row.Erased || (r.View != ReportCard && isMonth(r.Days)) {
 		return nil
 	}
-	included, omits, err := ReadEarlier(r.ReadTx, row.ID, r.Days)
+	included, omits, err := ReadEarlier(unchecked.Tx(r), row.ID, r.Days)
 	if err != nil {
 		return err
 	}

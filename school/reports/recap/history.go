@@ -9,6 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/store"
 )
@@ -57,7 +58,7 @@ func (s Sheet) ReadHistory(view *access.Scope) ([]Revision, error) {
 func (s Sheet) readRevision(view *access.Scope, number uint32) (x Revision, err error) {
 	x.Closing = s.Revisions[number-1]
 	seq := s.seqs[number-1]
-	x.Author, err = authorOf(view.ReadTx, seq)
+	x.Author, err = authorOf(unchecked.Tx(view), seq)
 	if err != nil || number == 1 {
 		return x, err
 	}
@@ -70,7 +71,7 @@ func (s Sheet) readRevision(view *access.Scope, number uint32) (x Revision, err 
 			continue
 		}
 		visible, errVisible := view.DaysOf(user)
-		printed, err := printedUsers(view.ReadTx, seq, user)
+		printed, err := printedUsers(unchecked.Tx(view), seq, user)
 		if err := cmp.Or(errVisible, err); err != nil {
 			return x, err
 		}
@@ -136,7 +137,7 @@ func reasonOf(view *access.Scope, seq uint64) (string, error) {
 	if seq < view.Meta().FirstSeq {
 		return "", nil
 	}
-	e, err := view.Event(seq)
+	e, err := unchecked.Tx(view).Event(seq)
 	if err != nil {
 		return "", err
 	}
@@ -200,7 +201,7 @@ const signingDays = 7
 // checks no permissions, and decodes only one older revision.
 func ToSign(s *access.Scope) (all []attendance.Closing, _ error) {
 	last, isRevised := make(map[closedSheet]uint64), make(map[closedSheet]bool)
-	for row := range s.FactRows(attendance.ClosingFact, 0) {
+	for row := range unchecked.Tx(s).FactRows(attendance.ClosingFact, 0) {
 		key := closedSheet{row.Group, (row.Until - 1).Month()}
 		isRevised[key], last[key] = last[key] != 0, row.ID
 	}
@@ -208,7 +209,7 @@ func ToSign(s *access.Scope) (all []attendance.Closing, _ error) {
 
 	since := s.Now() - signingDays*attendance.DayMillis
 	for _, id := range slices.Backward(slices.Sorted(maps.Values(last))) {
-		f, err := s.Fact(attendance.ClosingFact, id)
+		f, err := unchecked.Tx(s).Fact(attendance.ClosingFact, id)
 		if err != nil {
 			return nil, err
 		}

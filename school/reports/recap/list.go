@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // List contains a sheet, an attendance report, for every group. Computing all sheets of a large school would take too
@@ -45,7 +46,7 @@ func (r reader) outline(g attendance.Group) (s Sheet, ok bool, err error) {
 	}
 	s = Sheet{Selection: r.Selection, Name: name, IsOutline: true}
 	s.GroupID = g.ID
-	members, err := classlist.Members(r.ReadTx, g.ID, r.Days)
+	members, err := classlist.Members(unchecked.Tx(r), g.ID, r.Days)
 	// The zero Kind marks a deleted group with a closed month, which is listed even without members.
 	return s, len(members) > 0 || g.Kind == 0, err
 }

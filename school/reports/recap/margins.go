@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/school/site/letterhead"
 	"github.com/hadir-school/hadir/store"
@@ -131,7 +132,7 @@ func (r reader) showAsSigned(s *Sheet, g attendance.Group) (err error) {
 	if x.Imprint != nil {
 		err = r.showKeptNames(s, x, &outdated)
 	} else { // A principal who was removed since has signed this revision.
-		s.Principal, err = signingPrincipals(r.ReadTx, r.Days.Until-1, x.At)
+		s.Principal, err = signingPrincipals(unchecked.Tx(r), r.Days.Until-1, x.At)
 	}
 	if err != nil {
 		return err
@@ -154,14 +155,14 @@ func (r reader) showAsSigned(s *Sheet, g attendance.Group) (err error) {
 // showKeptNames sets a sheet's names and margins to those of the revision x, and adds the outdated ones to o.
 func (r reader) showKeptNames(s *Sheet, x attendance.Closing, o *Outdated) (err error) {
 	seq := s.seqs[x.Revision-1]
-	s.Margins, err = keptMargins(r.ReadTx, x, seq)
+	s.Margins, err = keptMargins(unchecked.Tx(r), x, seq)
 	if err != nil {
 		return err
 	}
 	o.addMargins(s.Margins, s.present)
 
 	for i, row := range s.Rows {
-		s.Rows[i].User, err = r.AsPrinted(row.User, seq)
+		s.Rows[i].User, err = unchecked.Tx(r).AsPrinted(row.User, seq)
 		if err != nil {
 			return err
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
@@ -31,7 +32,7 @@ func (r reader) needsMinutes(s Sheet, g attendance.Group) bool {
 // ascending by id.
 func (r reader) addMinutes(s *Sheet) error {
 	// A stay at work may cross midnight, so read two more days on each side; see attendance.Worked.
-	register, err := r.Register(r.Days.Widen(2))
+	register, err := unchecked.Tx(r).Register(r.Days.Widen(2))
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -79,4 +81,10 @@ func (s Sheet) asDownloaded() Sheet {
 func (school School) AsSigned() School {
 	school.printsZero = school.isOld
 	return school
+}
+
+// WasClosedBefore reports whether a group's first closed month during some days predates an edition of the reports.
+func WasClosedBefore(state structure.Reader, edition uint32, group uint64, days attendance.DayRange) (bool, error) {
+	closings, err := unchecked.Tx(state).Closings(group, days)
+	return len(closings) > 0 && closings[0].Edition < edition, err
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // PersonTotals counts one person's days with each attendance code in a semester, up to today: for example, 52 days
@@ -38,11 +39,11 @@ func ReadPersonTotals(s *access.Scope, user uint64, day attendance.Day) (PersonT
 	if err != nil {
 		return PersonTotals{}, err
 	}
-	u, err := s.User(user)
+	u, err := unchecked.Tx(s).User(user)
 	if err != nil {
 		return PersonTotals{}, err
 	}
-	evaluated, err := s.Turnouts(days, s.Now()).Codes([]uint64{user})
+	evaluated, err := unchecked.Tx(s).Turnouts(days, s.Now()).Codes([]uint64{user})
 	if err != nil {
 		return PersonTotals{}, err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
@@ -45,7 +46,7 @@ func ReadPersonSheet(s *access.Scope, user uint64, day attendance.Day) (p Person
 	}
 
 	p.class.GroupID, p.class.Name = g.ID, g.Name
-	if r.principal, err = SigningPrincipals(s.ReadTx, min(s.Today(), days.Until-1)); err != nil {
+	if r.principal, err = SigningPrincipals(unchecked.Tx(s), min(s.Today(), days.Until-1)); err != nil {
 		return p, err
 	}
 	return p, r.readSignatures(&p.class)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -18,7 +19,7 @@ import (
 // storedRows returns the rows of a revision.
 func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {
 	for _, l := range x.Lines {
-		u, err := r.User(l.UserID)
+		u, err := unchecked.Tx(r).User(l.UserID)
 		if err != nil {
 			return nil, err
 		}
@@ -71,7 +72,7 @@ func (r reader) lastRevision(group uint64) (attendance.Closing, error) {
 	if !isMonth(r.Days) {
 		return attendance.Closing{}, nil
 	}
-	all, err := r.Closings(group, r.Days)
+	all, err := unchecked.Tx(r).Closings(group, r.Days)
 	if err != nil || len(all) == 0 {
 		return attendance.Closing{}, err
 	}
@@ -80,7 +81,7 @@ func (r reader) lastRevision(group uint64) (attendance.Closing, error) {
 
 // candidates returns the ids of the people who may have a row, ascending.
 func (r reader) candidates(group uint64, closed attendance.Closing) ([]uint64, error) {
-	ids, err := r.MembersDuring(group, r.Days)
+	ids, err := unchecked.Tx(r).MembersDuring(group, r.Days)
 	if err != nil {
 		return nil, err
 	}

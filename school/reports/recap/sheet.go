@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/store"
@@ -140,13 +141,13 @@ func (r reader) read(s *access.Scope) (sheets []Sheet, err error) {
 	if err != nil {
 		return nil, err
 	}
-	r.turnouts = s.Turnouts(r.Days, s.Now())
+	r.turnouts = unchecked.Tx(s).Turnouts(r.Days, s.Now())
 	r.turnouts.Unsigned = r.unsigned
-	r.principal, err = signingPrincipals(s.ReadTx, r.Days.Until-1, attendance.MaxMillis)
+	r.principal, err = signingPrincipals(unchecked.Tx(s), r.Days.Until-1, attendance.MaxMillis)
 	if err != nil {
 		return nil, err
 	}
-	r.letterhead, err = presentLetterhead(s.ReadTx)
+	r.letterhead, err = presentLetterhead(unchecked.Tx(s))
 	if err != nil {
 		return nil, err
 	}
@@ -202,7 +203,7 @@ func (r reader) groups() (groups []attendance.Group, err error) {
 	case r.Everyone() && r.View == Days:
 		groups, err = r.allGroups()
 	case r.Everyone():
-		groups, err = r.GroupsDuring(r.Days)
+		groups, err = unchecked.Tx(r).GroupsDuring(r.Days)
 	default:
 		groups, err = r.taughtGroups()
 	}
@@ -250,7 +251,7 @@ func (r reader) printedName(g attendance.Group) (string, error) {
 }
 
 func (r reader) groupsOfPupil() (groups []attendance.Group, err error) {
-	all, err := r.DaysIn(r.Viewer.ID, attendance.Always())
+	all, err := unchecked.Tx(r).DaysIn(r.Viewer.ID, attendance.Always())
 	if err != nil {
 		return nil, err
 	}
@@ -266,16 +267,16 @@ func (r reader) groupsOfPupil() (groups []attendance.Group, err error) {
 
 // allGroups returns the groups of the selected month, and the deleted groups that have a revision of that month.
 func (r reader) allGroups() ([]attendance.Group, error) {
-	groups, err := r.GroupsDuring(r.Days)
+	groups, err := unchecked.Tx(r).GroupsDuring(r.Days)
 	if err != nil {
 		return nil, err
 	}
-	for row := range r.FactRows(attendance.ClosingFact, 0) {
+	for row := range unchecked.Tx(r).FactRows(attendance.ClosingFact, 0) {
 		listed := func(g attendance.Group) bool { return g.ID == row.Group }
 		if row.Until != r.Days.Until || slices.ContainsFunc(groups, listed) {
 			continue
 		}
-		f, err := r.Fact(attendance.ClosingFact, row.ID)
+		f, err := unchecked.Tx(r).Fact(attendance.ClosingFact, row.ID)
 		if err != nil {
 			return nil, err
 		}

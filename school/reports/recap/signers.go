@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/letterhead"
 	"github.com/hadir-school/hadir/store"
 )
@@ -52,13 +53,13 @@ func (r reader) readSignatures(s *Sheet) (err error) {
 	if s.Teachers, err = r.teachers(s.GroupID, day); err != nil {
 		return err
 	}
-	if s.Acting, err = access.ActingTeachers(r.ReadTx, s.GroupID, day); err != nil || r.View != Days {
+	if s.Acting, err = access.ActingTeachers(unchecked.Tx(r), s.GroupID, day); err != nil || r.View != Days {
 		return err
 	}
 	s.present = s.Margins
 	s.present.Letterhead = r.letterhead
 
-	all, err := r.ClosingFacts(s.GroupID, r.Days)
+	all, err := unchecked.Tx(r).ClosingFacts(s.GroupID, r.Days)
 	if err != nil {
 		return err
 	}
@@ -92,12 +93,12 @@ func (r reader) signingDay(group uint64) (attendance.Day, error) {
 
 // teachers returns the teachers of a group on a day.
 func (r reader) teachers(group uint64, day attendance.Day) (all []attendance.User, err error) {
-	people, err := r.PeopleDuring(group, day.Only())
+	people, err := unchecked.Tx(r).PeopleDuring(group, day.Only())
 	if err != nil {
 		return nil, err
 	}
 	for _, id := range people[store.Responsible] {
-		u, err := r.User(id)
+		u, err := unchecked.Tx(r).User(id)
 		if err != nil {
 			return nil, err
 		}

@@ -6,9 +6,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/site/items"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // Limits are the thresholds for a semester at which a pupil is at risk, and appears on the school's warning list.
@@ -55,8 +56,8 @@ func (l *Limits) check() error {
 var LimitsItem = items.Plain[Limits]("risk-limits")
 
 // ReadLimits returns the limits of the school, or DefaultLimits if it has set none.
-func ReadLimits(tx *store.ReadTx) (Limits, error) {
-	l, version, err := LimitsItem.Get(tx)
+func ReadLimits(tx structure.Reader) (Limits, error) {
+	l, version, err := LimitsItem.Get(unchecked.Tx(tx))
 	if err != nil {
 		return Limits{}, err
 	}

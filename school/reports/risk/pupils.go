@@ -86,7 +86,7 @@ func (l *List) prepare(s *access.Scope) (err error) {
 	for rank, g := range l.selected {
 		l.classRanks[g.ID] = rank
 	}
-	l.Limits, err = ReadLimits(s.ReadTx)
+	l.Limits, err = ReadLimits(s)
 	return err
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
@@ -108,7 +109,7 @@ func (v *Survey) begin(s *access.Scope, q *input.Query) (err error) {
 
 	seen := make(map[uint64]bool)
 	for _, g := range v.selected {
-		ids, err := s.MembersDuring(g.ID, v.Evaluated)
+		ids, err := unchecked.Tx(s).MembersDuring(g.ID, v.Evaluated)
 		if err != nil {
 			return err
 		}
@@ -215,7 +216,7 @@ func (v *Survey) readBatches(ctx context.Context, r Reader, batches [][]uint64, 
 				}
 			}()
 			fresh[i], errs[i] = r.Caller.Read(ctx, cluster.Read{MinIndex: v.Fresh.Index}, func(s *access.Scope) error {
-				people, err := r.Past.Read(s.ReadTx, ids, v.Evaluated, v.now)
+				people, err := r.Past.Read(unchecked.Tx(s), ids, v.Evaluated, v.now)
 				if err != nil {
 					return err
 				}
@@ -247,7 +248,7 @@ func (v *Survey) visitAll(view *access.Scope, all []past.Person, visit func(*mem
 		}
 		v.newCodes += person.Added
 		site.Groups, site.Classless = person.Groups, person.Classless
-		m := member{Person: person, recorded: person.Days, visible: visible, tx: view.ReadTx, calendar: &site}
+		m := member{Person: person, recorded: person.Days, visible: visible, tx: unchecked.Tx(view), calendar: &site}
 		m.coverage = site.Coverage(v.Evaluated, 0)
 		v.Coverage = v.Coverage.With(m.coverage)
 		if err := visit(&m); err != nil {

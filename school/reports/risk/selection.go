@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
 )
@@ -37,7 +38,7 @@ func viewOf(s *access.Scope) *access.Scope { return s.ToView(attendance.Always()
 
 // visibleClasses returns the classes of a period that the caller may see, sorted by grade and name.
 func visibleClasses(view *access.Scope, sel Selection) ([]attendance.Group, error) {
-	groups, err := view.GroupsDuring(sel.Days)
+	groups, err := unchecked.Tx(view).GroupsDuring(sel.Days)
 	if err != nil {
 		return nil, err
 	}

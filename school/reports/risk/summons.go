@@ -8,9 +8,11 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -73,7 +75,7 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 	}
 
 	// Compute the pupil's attendance codes, and check the permission for the last day in a class.
-	people, err := new(past.Index).Read(s.ReadTx, []uint64{pupil}, out.Evaluated, s.Now())
+	people, err := new(past.Index).Read(unchecked.Tx(s), []uint64{pupil}, out.Evaluated, s.Now())
 	if err != nil {
 		return out, err
 	}
@@ -114,7 +116,7 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 			out.Causes = append(out.Causes, m.cause(code, days))
 		}
 	}
-	if out.Meeting, err = nextSchoolDay(s.ReadTx, m.User, today); err != nil {
+	if out.Meeting, err = nextSchoolDay(unchecked.Tx(s), m.User, today); err != nil {
 		return out, err
 	}
 	return out, cmp.Or(out.readClass(view, classes, last), out.readGuardians(view), out.readSigners(view))
@@ -155,19 +157,19 @@ func (out *Summons) readClass(view *access.Scope, classes []uint64, day attendan
 		return nil
 	}
 	class, errClass := view.AnyGroup(classes[0])
-	people, err := view.PeopleDuring(classes[0], day.Only())
+	people, err := unchecked.Tx(view).PeopleDuring(classes[0], day.Only())
 	if err := cmp.Or(errClass, err); err != nil {
 		return err
 	}
 	var teachers []attendance.User
 	for _, id := range people[store.Responsible] {
-		u, err := view.User(id)
+		u, err := unchecked.Tx(view).User(id)
 		if err != nil {
 			return err
 		}
 		teachers = append(teachers, u)
 	}
-	acting, err := access.ActingTeachers(view.ReadTx, class.ID, view.Today())
+	acting, err := access.ActingTeachers(unchecked.Tx(view), class.ID, view.Today())
 	if err != nil {
 		return err
 	}
@@ -183,7 +185,7 @@ func (out *Summons) readGuardians(view *access.Scope) error {
 	if sees, err := view.SeesGuardians(out.Pupil.ID); err != nil || !sees {
 		return err
 	}
-	all, err := view.GuardiansOf(out.Pupil.ID)
+	all, err := unchecked.Tx(view).GuardiansOf(out.Pupil.ID)
 	if err != nil {
 		return err
 	}
@@ -200,7 +202,7 @@ func (out *Summons) readSigners(view *access.Scope) error {
 	if err != nil {
 		return err
 	}
-	principals, err := recap.SigningPrincipals(view.ReadTx, view.Today())
+	principals, err := recap.SigningPrincipals(unchecked.Tx(view), view.Today())
 	if err != nil {
 		return err
 	}
@@ -239,8 +241,8 @@ func nextSchoolDay(tx *store.ReadTx, u attendance.User, today attendance.Day) (a
 }
 
 // HasSchool reports whether the pupil has school on a day.
-func (out *Summons) HasSchool(tx *store.ReadTx, day attendance.Day) (bool, error) {
-	f, err := tx.ScheduleOf(out.Pupil, day.Only())
+func (out *Summons) HasSchool(tx structure.Reader, day attendance.Day) (bool, error) {
+	f, err := unchecked.Tx(tx).ScheduleOf(out.Pupil, day.Only())
 	if err != nil {
 		return false, err
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/lessons"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
@@ -155,7 +156,7 @@ func Read(s *access.Scope, sel Selection) (Journal, error) {
 	if err := j.readLeave(s); err != nil {
 		return j, err
 	}
-	j.Coverage, err = recap.ReadCoverage(s.ReadTx, sel.Days, slices.Collect(maps.Keys(j.Groups))...)
+	j.Coverage, err = recap.ReadCoverage(s, sel.Days, slices.Collect(maps.Keys(j.Groups))...)
 	if err != nil {
 		return j, err
 	}
@@ -211,7 +212,7 @@ func (j *Journal) readNames(s *access.Scope) error {
 		if _, isRead := j.Users[id]; isRead || id == 0 {
 			continue
 		}
-		u, err := s.User(id)
+		u, err := unchecked.Tx(s).User(id)
 		if err != nil {
 			return err
 		}
@@ -241,7 +242,7 @@ func (j *Journal) readLeave(s *access.Scope) error {
 		f, isRead := teachers[e.TeacherID]
 		if !isRead {
 			var err error
-			if f, err = s.ScheduleOf(j.Users[e.TeacherID], j.Days); err != nil {
+			if f, err = unchecked.Tx(s).ScheduleOf(j.Users[e.TeacherID], j.Days); err != nil {
 				return err
 			}
 			teachers[e.TeacherID] = f
@@ -259,20 +260,20 @@ func (j *Journal) readLeave(s *access.Scope) error {
 // readSigners reads who signs the journal as of a day: the principal, and the selected teacher. Without a selected
 // teacher, the teachers in charge of the selected group sign.
 func (j *Journal) readSigners(s *access.Scope, day attendance.Day) (err error) {
-	if j.principals, err = recap.SigningPrincipals(s.ReadTx, day); err != nil {
+	if j.principals, err = recap.SigningPrincipals(unchecked.Tx(s), day); err != nil {
 		return err
 	}
 
 	ids := []uint64{j.TeacherID}
 	if j.TeacherID == 0 {
-		people, err := s.PeopleDuring(j.GroupID, day.Only())
+		people, err := unchecked.Tx(s).PeopleDuring(j.GroupID, day.Only())
 		if err != nil {
 			return err
 		}
 		ids = people[store.Responsible]
 	}
 	for _, id := range ids {
-		u, err := s.User(id)
+		u, err := unchecked.Tx(s).User(id)
 		if err != nil {
 			return err
 		}
@@ -320,7 +321,7 @@ func ReadIndex(s *access.Scope, days attendance.DayRange) (teachers, groups []Li
 	}
 
 	for id, listed := range byTeacher {
-		u, err := s.User(id)
+		u, err := unchecked.Tx(s).User(id)
 		if err != nil {
 			return nil, nil, err
 		}

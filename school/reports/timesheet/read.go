@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/settings"
@@ -101,8 +102,8 @@ func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
 func ReadPart(
 	ctx context.Context, s *access.Scope, sel Selection, choose func(all []attendance.User) []attendance.User,
 ) (Report, error) {
-	r := reader{Scope: s.ToOverseeStaff(), Selection: sel, revisions: recap.NewRevisions(s.ReadTx)}
-	r.turnouts = s.Turnouts(sel.Days, s.Now())
+	r := reader{Scope: s.ToOverseeStaff(), Selection: sel, revisions: recap.NewRevisions(unchecked.Tx(s))}
+	r.turnouts = unchecked.Tx(s).Turnouts(sel.Days, s.Now())
 	report := Report{Selection: sel, Zone: s.Params().Zone}
 	report.School = s.Params().School
 	people, err := r.peopleByName()
@@ -110,7 +111,7 @@ func ReadPart(
 		return report, err
 	}
 	// A stay at work may cross midnight, so read two more days on each side; see attendance.Worked.
-	if r.register, err = s.Register(sel.Days.Widen(2)); err != nil {
+	if r.register, err = unchecked.Tx(s).Register(sel.Days.Widen(2)); err != nil {
 		return report, err
 	}
 
@@ -130,7 +131,8 @@ func ReadPart(
 		}
 	}
 	names.Sort(report.Sheets, func(s Sheet) string { return s.Name }) // A revision may have kept another name.
-	if report.Principal, err = recap.SigningPrincipals(s.ReadTx, sel.Days.Until-1); err != nil || sel.GroupID == 0 {
+	if report.Principal, err = recap.SigningPrincipals(unchecked.Tx(s), sel.Days.Until-1); err != nil ||
+		sel.GroupID == 0 {
 		return report, err
 	}
 	err = r.describeDepartment(ctx, &report)
@@ -154,7 +156,7 @@ func (r reader) peopleByName() ([]attendance.User, error) {
 	}
 	users := make([]attendance.User, len(ids))
 	for i, id := range ids {
-		users[i], err = r.User(id)
+		users[i], err = unchecked.Tx(r).User(id)
 		if err != nil {
 			return nil, err
 		}
@@ -177,7 +179,7 @@ func (r reader) people() ([]uint64, error) {
 	if g, err := r.AnyGroup(r.GroupID); err != nil || g.Kind == attendance.Class {
 		return nil, cmp.Or(err, error(errNoDepartment))
 	}
-	return r.MembersDuring(r.GroupID, r.Days)
+	return unchecked.Tx(r).MembersDuring(r.GroupID, r.Days)
 }
 
 // staff returns the teachers and administrators whom the caller may see.
@@ -187,12 +189,12 @@ func (r reader) staff() (ids []uint64, err error) {
 		if err != nil {
 			return nil, err
 		}
-		return staffAmong(r.ReadTx, attendance.Union(slices.Sorted(maps.Keys(visible)), []uint64{r.Viewer.ID}))
+		return staffAmong(unchecked.Tx(r), attendance.Union(slices.Sorted(maps.Keys(visible)), []uint64{r.Viewer.ID}))
 	}
 	for id := uint64(1); id < r.Meta().NextUser; id++ {
 		ids = append(ids, id)
 	}
-	return staffAmong(r.ReadTx, ids)
+	return staffAmong(unchecked.Tx(r), ids)
 }
 
 // HasUnknown reports whether a member of the staff in some departments has the attendance code Unknown on some days,
@@ -200,17 +202,17 @@ func (r reader) staff() (ids []uint64, err error) {
 func HasUnknown(s *access.Scope, departments []attendance.Group, days attendance.DayRange) (bool, error) {
 	var members []uint64
 	for _, g := range departments {
-		ids, err := s.MembersDuring(g.ID, days)
+		ids, err := unchecked.Tx(s).MembersDuring(g.ID, days)
 		if err != nil {
 			return false, err
 		}
 		members = attendance.Union(members, ids)
 	}
-	staff, err := staffAmong(s.ReadTx, members)
+	staff, err := staffAmong(unchecked.Tx(s), members)
 	if err != nil {
 		return false, err
 	}
-	evaluated, err := s.Turnouts(days, s.Now()).Codes(staff)
+	evaluated, err := unchecked.Tx(s).Turnouts(days, s.Now()).Codes(staff)
 	if err != nil {
 		return false, err
 	}
@@ -295,7 +297,7 @@ func (r reader) day(
 // in that the card reader at the gate may have failed. An older release may have stored such an absence in a revision.
 func (r reader) isInDoubt(f *attendance.EvalInput, d Day) (bool, error) {
 	i := slices.IndexFunc(d.Sessions, func(s Session) bool { return s.Kind == Absent })
-	if i < 0 || !settings.Gate.IsOn(r.ReadTx) {
+	if i < 0 || !settings.Gate.IsOn(unchecked.Tx(r)) {
 		return false, nil
 	}
 	a := f.Absence(d.Date, uint8(i+1))
@@ -303,7 +305,7 @@ func (r reader) isInDoubt(f *attendance.EvalInput, d Day) (bool, error) {
 		return false, nil
 	}
 
-	classes, err := r.ClassesDuring(d.Date.Only())
+	classes, err := unchecked.Tx(r).ClassesDuring(d.Date.Only())
 	if err != nil || len(classes) == 0 {
 		return false, err
 	}
@@ -412,7 +414,7 @@ func (r reader) describeDepartment(ctx context.Context, report *Report) error {
 // like [grade.Sort].
 func Departments(s *access.Scope, days attendance.DayRange) (all []attendance.Group, err error) {
 	s = s.ToOverseeStaff()
-	groups, errGroups := s.GroupsDuring(days)
+	groups, errGroups := unchecked.Tx(s).GroupsDuring(days)
 	own, err := s.OwnGroupsDuring(days)
 	if err := cmp.Or(errGroups, err); err != nil {
 		return nil, err
@@ -421,11 +423,11 @@ func Departments(s *access.Scope, days attendance.DayRange) (all []attendance.Gr
 		if g.Kind == attendance.Class || (!s.Everyone() && !slices.Contains(own, g.ID)) {
 			continue
 		}
-		members, err := s.MembersDuring(g.ID, days)
+		members, err := unchecked.Tx(s).MembersDuring(g.ID, days)
 		if err != nil {
 			return nil, err
 		}
-		staff, err := staffAmong(s.ReadTx, members)
+		staff, err := staffAmong(unchecked.Tx(s), members)
 		if err != nil {
 			return nil, err
 		}

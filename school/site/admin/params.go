@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/settings"
 )
@@ -20,7 +21,7 @@ import (
 // include key, the idempotency key of that change.
 func SettingsToChange(ctx context.Context, c *access.Caller, key string) (v settings.Values, _ error) {
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		v = settings.Read(s.ReadTx, s.Now())
+		v = settings.Read(s, s.Now())
 		return nil
 	}); err != nil {
 		return v, problem.NotDone(key, err)
@@ -64,7 +65,7 @@ func PreviewParams(ctx context.Context, c *access.Caller, p attendance.Params) (
 		if old.Zone.Name != p.Zone.Name {
 			edit.Days.Until = attendance.Forever
 		}
-		impact, err = edit.Impact(ctx, s.ReadTx, s.Now())
+		impact, err = edit.Impact(ctx, unchecked.Tx(s), s.Now())
 		return err
 	})
 	return impact, err

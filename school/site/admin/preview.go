@@ -13,6 +13,8 @@ import (
 	"github.com/hadir-school/hadir/fsm"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -41,8 +43,8 @@ type Previewer struct {
 }
 
 // IsPreviewQuick reports whether the state is small enough for a preview on each page load.
-func IsPreviewQuick(tx *store.ReadTx) bool {
-	_, size := tx.ScratchSpace()
+func IsPreviewQuick(tx structure.Reader) bool {
+	_, size := unchecked.Tx(tx).ScratchSpace()
 	return size <= maxQuickBytes
 }
 
@@ -56,12 +58,12 @@ func (p *Previewer) Count(
 	p.running.Lock()
 	defer p.running.Unlock()
 
-	dir, size := s.ScratchSpace()
+	dir, size := unchecked.Tx(s).ScratchSpace()
 	if err := datadir.Reserve(func() (uint64, error) { return datadir.Free(dir) }, size+minFree); err != nil {
 		return nil, err
 	}
 	all := make(map[string][]CodeChange)
-	err := s.WithScratch(ctx, func(scratch *store.State) error {
+	err := unchecked.Tx(s).WithScratch(ctx, func(scratch *store.State) error {
 		for _, o := range offers {
 			changes, err := countChanges(ctx, s, scratch, o)
 			if err != nil {
@@ -85,7 +87,7 @@ func countChanges(
 		return nil, fmt.Errorf("correction has more than %d check-ins", maxPreviewCheckIns)
 	}
 	// Apply the correction in a transaction on the copy, which is rolled back.
-	affected, err := incomplete.DaysOf(s.ReadTx, o.TimeCorrection)
+	affected, err := incomplete.DaysOf(unchecked.Tx(s), o.TimeCorrection)
 	if err != nil {
 		return nil, err
 	}
@@ -99,7 +101,7 @@ func countChanges(
 	}
 
 	// Compare everyone's codes on the affected days, from the first day on which attendance counts up to today.
-	diff := codeDiff{before: s.ReadTx, after: tx.ReadTx, now: s.Now()}
+	diff := codeDiff{before: unchecked.Tx(s), after: tx.ReadTx, now: s.Now()}
 	for id := uint64(1); id < s.Meta().NextUser; id++ {
 		diff.users = append(diff.users, id)
 	}

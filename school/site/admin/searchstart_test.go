@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/schooltest"
 )
 
@@ -19,7 +20,7 @@ func TestSearchForATimeCorrectionCoversTheWholeInterval(t *testing.T) {
 
 	const step = 2
 	got, err := schooltest.Read(s, user, func(tx *access.Scope) (uint64, error) {
-		return searchStart(tx.ReadTx, span, step)
+		return searchStart(unchecked.Tx(tx), span, step)
 	})
 	s.Must(err)
 	if got > before || got < before-step {

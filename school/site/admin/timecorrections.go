@@ -11,7 +11,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -41,7 +43,8 @@ func (o TimeCorrectionOffer) ID() string { return fmt.Sprint(o.First, "-", int64
 
 // TimeCorrectionOffers returns the proposed time corrections, and reports whether another time correction is running.
 // Proposals without a suggested amount come last, newest first, because declining one drops the older ones.
-func TimeCorrectionOffers(tx *store.ReadTx) (offers []TimeCorrectionOffer, running bool, err error) {
+func TimeCorrectionOffers(state structure.Reader) (offers []TimeCorrectionOffer, running bool, err error) {
+	tx := unchecked.Tx(state)
 	all, err := tx.TimeCorrections()
 	if err != nil {
 		return nil, false, err
@@ -150,7 +153,7 @@ func ignoreMissing(err error) error {
 var ErrAnswered = problem.New(problem.CodeResolved, "Another request has decided this time correction.")
 
 // FindOffer returns the proposed correction with an ID, or ErrAnswered.
-func FindOffer(tx *store.ReadTx, id string) (TimeCorrectionOffer, error) {
+func FindOffer(tx structure.Reader, id string) (TimeCorrectionOffer, error) {
 	offers, _, err := TimeCorrectionOffers(tx)
 	if err != nil {
 		return TimeCorrectionOffer{}, err
@@ -170,7 +173,7 @@ func AnswerTimeCorrection(
 ) (moves bool, _ error) {
 	var s attendance.TimeCorrection
 	_, err := c.Read(ctx, access.Strong, func(tx *access.Scope) error {
-		offer, err := FindOffer(tx.ReadTx, id)
+		offer, err := FindOffer(tx, id)
 		if err != nil {
 			return err
 		}
@@ -238,12 +241,12 @@ func searchStart(tx *store.ReadTx, span attendance.Span, n uint64) (uint64, erro
 func SuggestTimeCorrection(ctx context.Context, c *access.Caller, key string, span attendance.Span) error {
 	s := attendance.TimeCorrection{Span: span, State: attendance.TimeCorrectionOffered}
 	_, err := c.Read(ctx, cluster.Read{}, func(tx *access.Scope) error {
-		start, err := searchStart(tx.ReadTx, span, searchedEvents)
+		start, err := searchStart(unchecked.Tx(tx), span, searchedEvents)
 		if err != nil {
 			return err
 		}
 		s.First, s.Last = start, tx.Meta().Seq
-		first, ok, err := tx.FirstShifted(s)
+		first, ok, err := unchecked.Tx(tx).FirstShifted(s)
 		if err != nil {
 			return err
 		}

@@ -24,7 +24,7 @@ func TestProposedCorrectionAsksAboutATimeThatTheServerHasGiven(t *testing.T) {
 		offer.Last, offer.Until = s.Meta().Seq, s.Now()+1
 		s.Do(attendance.PutTimeCorrection{TimeCorrection: offer})
 		offers, err := schooltest.Read(s, head, func(tx *access.Scope) ([]admin.TimeCorrectionOffer, error) {
-			offers, _, err := admin.TimeCorrectionOffers(tx.ReadTx)
+			offers, _, err := admin.TimeCorrectionOffers(tx)
 			return offers, err
 		})
 		s.Must(err)

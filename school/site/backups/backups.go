@@ -19,7 +19,9 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -76,7 +78,7 @@ type Summary struct {
 
 // Summary returns the state of the backups at a time. It does not wait for other nodes.
 // Reports that the caller has just received replace the published results, which arrive a moment later.
-func (b *Backups) Summary(tx *store.ReadTx, now time.Time, fresh ...backup.Report) (s Summary, err error) {
+func (b *Backups) Summary(tx structure.Reader, now time.Time, fresh ...backup.Report) (s Summary, err error) {
 	results := b.Keeper.Results()
 	for _, r := range fresh {
 		// Keep the published result of a node that has not answered.
@@ -105,7 +107,7 @@ func (b *Backups) Summary(tx *store.ReadTx, now time.Time, fresh ...backup.Repor
 	// Compose, have only one disk.
 	s.Apart = s.Apart || s.Recent > 1 && !isShared
 
-	shown, _, err := sheet.Get(tx)
+	shown, _, err := sheet.Get(unchecked.Tx(tx))
 	if err != nil {
 		return Summary{}, err
 	}
@@ -154,7 +156,7 @@ func (b *Backups) Choose(ctx context.Context, c *access.Caller, node, dir string
 		return backup.ErrFolder
 	}
 	// A restored copy must not write into a folder with the real school's backups, where its own would seem the newest.
-	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error { return RefuseCopy(s.ReadTx) })
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error { return RefuseCopy(unchecked.Tx(s)) })
 	if err != nil {
 		return err
 	}

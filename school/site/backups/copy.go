@@ -5,8 +5,10 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -53,8 +55,8 @@ func MarkCopy(tx *store.Tx) error {
 }
 
 // ReadRestore returns the Restore of the cluster.
-func ReadRestore(tx *store.ReadTx) (Restore, error) {
-	label, _, err := copied.Get(tx)
+func ReadRestore(tx structure.Reader) (Restore, error) {
+	label, _, err := copied.Get(unchecked.Tx(tx))
 	if err != nil || label.Cluster != tx.Meta().Cluster.String() {
 		return Restore{}, err
 	}
@@ -63,7 +65,7 @@ func ReadRestore(tx *store.ReadTx) (Restore, error) {
 }
 
 // IsCopy reports whether the cluster is an unconfirmed copy, which must not act on external systems.
-func IsCopy(tx *store.ReadTx) (bool, error) {
+func IsCopy(tx structure.Reader) (bool, error) {
 	r, err := ReadRestore(tx)
 	if err != nil {
 		return false, err

@@ -4,7 +4,9 @@ import (
 	"context"
 
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -17,7 +19,8 @@ import (
 var repeated = items.Plain[string]("restore.repeated")
 
 // HasOpenTasks reports whether the state comes from a backup, and FinishTasks has not been called since.
-func HasOpenTasks(tx *store.ReadTx) (bool, error) {
+func HasOpenTasks(state structure.Reader) (bool, error) {
+	tx := unchecked.Tx(state)
 	if len(tx.Former()) == 0 {
 		return false, nil
 	}

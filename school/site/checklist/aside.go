@@ -5,9 +5,10 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/items"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // aside stores the names of the setup checklist's steps that the school has dismissed. For example, a school that wants
@@ -15,8 +16,8 @@ import (
 var aside = items.Plain[[]string]("checklist")
 
 // Aside returns the names of the steps that the school has put aside, which means dismissed.
-func Aside(tx *store.ReadTx) ([]string, error) {
-	steps, _, err := aside.Get(tx)
+func Aside(tx structure.Reader) ([]string, error) {
+	steps, _, err := aside.Get(unchecked.Tx(tx))
 	return steps, err
 }
 

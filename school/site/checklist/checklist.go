@@ -13,8 +13,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -47,7 +49,7 @@ func Read(s *access.Scope) (School, error) {
 	}
 
 	classes := slices.DeleteFunc(slices.Clone(groups), func(g people.Coming) bool { return g.Kind != attendance.Class })
-	ready, err := people.ReadinessOf(s.ReadTx, classes...)
+	ready, err := people.ReadinessOf(s, classes...)
 	return School{Scope: s, Year: year, Vacancies: vacancies, Groups: groups, classes: classes, ready: ready}, err
 }
 
@@ -67,7 +69,7 @@ func Hours(s School) (Progress, error) {
 // Calendar is done when the calendar has an entry. It reports the number of entries.
 func Calendar(s School) (Progress, error) {
 	n := 0
-	for range s.FactRows(attendance.SpecialDayFact, 0) {
+	for range unchecked.Tx(s).FactRows(attendance.SpecialDayFact, 0) {
 		n++
 	}
 	return counted(n), nil
@@ -76,7 +78,7 @@ func Calendar(s School) (Progress, error) {
 // Kiosk is done when a device takes check-ins: a paired kiosk (a browser that scans cards), a card reader or a
 // fingerprint terminal. It reports the number of such devices.
 func Kiosk(s School) (Progress, error) {
-	tokens, err := people.ActiveTokens(s.ReadTx)
+	tokens, err := people.ActiveTokens(s.Scope)
 	if err != nil {
 		return Progress{}, err
 	}
@@ -91,7 +93,7 @@ func Kiosk(s School) (Progress, error) {
 func Counting(s School) (Progress, error) {
 	from := s.Params().CountsFrom
 	if from == 0 || from == attendance.Undecided {
-		return Progress{Done: from == 0 && inUse(s.ReadTx)}, nil
+		return Progress{Done: from == 0 && inUse(unchecked.Tx(s))}, nil
 	}
 	return Progress{Done: true, Figures: []any{from.Time()}}, nil
 }
@@ -128,10 +130,10 @@ func inUse(tx *store.ReadTx) bool {
 }
 
 // HasBegun reports whether the school has reached the first day on which attendance counts, or is otherwise in use.
-func HasBegun(tx *store.ReadTx, today attendance.Day) bool {
+func HasBegun(tx structure.Reader, today attendance.Day) bool {
 	from := tx.Params().CountsFrom
 	isReached := from != 0 && from != attendance.Undecided && from <= today
-	return isReached || inUse(tx)
+	return isReached || inUse(unchecked.Tx(tx))
 }
 
 func hasRollCall(tx *store.ReadTx) bool {

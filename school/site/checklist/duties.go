@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // This file finds the posts that lack a teacher, or will soon. A post is a job with extra permissions: principal,
@@ -34,18 +35,18 @@ func RecentDuties(s *access.Scope) ([]Duty, error) { return dutiesSince(s, s.Tod
 
 // dutiesSince is like [RecentDuties], for the duties whose last day is first or later.
 func dutiesSince(s *access.Scope, first attendance.Day) (all []Duty, err error) {
-	for row := range s.FactRows(attendance.DutyFact, 0) {
+	for row := range unchecked.Tx(s).FactRows(attendance.DutyFact, 0) {
 		if row.Until <= first {
 			continue
 		}
-		f, errFact := s.Fact(attendance.DutyFact, row.ID)
-		holder, err := s.User(row.Subject)
+		f, errFact := unchecked.Tx(s).Fact(attendance.DutyFact, row.ID)
+		holder, err := unchecked.Tx(s).User(row.Subject)
 		if err := errors.Join(errFact, err); err != nil {
 			return nil, err
 		}
 		duty, _ := f.Content.(attendance.Duty)
 		// A substitute's duty shrinks with the leave that it covers, and may have no days left.
-		if duty, err = access.Remaining(s.ReadTx, duty); err != nil {
+		if duty, err = access.Remaining(unchecked.Tx(s), duty); err != nil {
 			return nil, err
 		}
 		if duty.First <= duty.Last {

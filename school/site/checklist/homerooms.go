@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
@@ -15,7 +16,7 @@ var homeroomsYear = items.Plain[attendance.Day]("homerooms")
 // stays open until [ConfirmHomerooms]. A class keeps its teacher when its pupils move up a grade, so having a teacher
 // does not show that the school has chosen one for the new year.
 func NewHomerooms(s School) (Progress, error) {
-	confirmed, _, err := homeroomsYear.Get(s.ReadTx)
+	confirmed, _, err := homeroomsYear.Get(unchecked.Tx(s))
 	if err != nil || confirmed != s.Year.Begins {
 		return Progress{}, err
 	}

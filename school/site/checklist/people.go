@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/people"
 )
 
@@ -20,7 +21,7 @@ func Pupils(s School) (Progress, error) {
 
 // Teachers is done when the school has an active teacher. It reports the number of active teachers.
 func Teachers(s School) (Progress, error) {
-	staff, err := people.ActiveStaff(s.ReadTx)
+	staff, err := people.ActiveStaff(s.Scope)
 	if err != nil {
 		return Progress{}, err
 	}
@@ -44,7 +45,7 @@ func Homerooms(s School) (Progress, error) {
 // WithoutTeacher returns the names of the classes with pupils that have lost their homeroom teacher.
 func (s School) WithoutTeacher() (names []string) {
 	for _, class := range s.classes {
-		if len(class.People) > 0 && len(class.Heads) == 0 && s.IsEverTaught(class.ID) {
+		if len(class.People) > 0 && len(class.Heads) == 0 && unchecked.Tx(s).IsEverTaught(class.ID) {
 			names = append(names, class.Name)
 		}
 	}
@@ -87,7 +88,7 @@ func (s School) WithoutCard() (int, error) {
 	if 2*s.ready.Cards <= s.ready.Pupils {
 		return 0, nil
 	}
-	lacks, err := people.ReadLacks(s.ReadTx, s.Today(), s.Groups)
+	lacks, err := people.ReadLacks(unchecked.Tx(s), s.Today(), s.Groups)
 	if err != nil {
 		return 0, err
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 )
 
 // SecondPrincipal is a principal's duty that runs beside another teacher's, so that both names sign each sheet.
@@ -22,7 +23,7 @@ type SecondPrincipal struct {
 // this month is closed already, at the first day of the next. It checks no permissions.
 func SecondPrincipals(s *access.Scope) (all []SecondPrincipal, _ error) {
 	var firstOpen attendance.Day
-	for row := range s.FactRows(attendance.ClosingFact, 0) {
+	for row := range unchecked.Tx(s).FactRows(attendance.ClosingFact, 0) {
 		firstOpen = max(firstOpen, row.Until)
 	}
 	duties, err := dutiesSince(s, firstOpen)

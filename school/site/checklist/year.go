@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/store"
 )
@@ -52,7 +53,7 @@ func ReadYear(s *access.Scope) (Year, error) {
 	}
 	moves := make(map[attendance.Day]int)
 	for _, class := range classes {
-		members, err := s.MembershipsIn(class.ID)
+		members, err := unchecked.Tx(s).MembershipsIn(class.ID)
 		if err != nil {
 			return Year{}, err
 		}
@@ -108,7 +109,9 @@ func NewPupils(s School) (Progress, error) {
 
 	var known []uint64
 	for _, class := range s.classes {
-		old, err := s.PeopleDuring(class.ID, attendance.DayRange{Since: s.Year.before, Until: s.Year.FirstDay})
+		old, err := unchecked.Tx(s).PeopleDuring(class.ID, attendance.DayRange{
+			Since: s.Year.before, Until: s.Year.FirstDay,
+		})
 		if err != nil {
 			return Progress{}, err
 		}
@@ -130,11 +133,11 @@ func NewPupils(s School) (Progress, error) {
 func Holidays(s School) (Progress, error) {
 	first := max(s.Year.Begins, s.Year.FirstDay)
 	n := 0
-	for row := range s.FactRows(attendance.SpecialDayFact, 0) {
+	for row := range unchecked.Tx(s).FactRows(attendance.SpecialDayFact, 0) {
 		if row.Until <= first {
 			continue
 		}
-		f, err := s.Fact(attendance.SpecialDayFact, row.ID)
+		f, err := unchecked.Tx(s).Fact(attendance.SpecialDayFact, row.ID)
 		if err != nil {
 			return Progress{}, err
 		}

@@ -9,9 +9,10 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/items"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // SettingsItem returns the item of the settings.
@@ -149,7 +150,8 @@ func (s Service) Served() Served {
 }
 
 // Read returns the settings without their secret, and the last order under them.
-func (s Service) Read(tx *store.ReadTx) (Settings, Order, error) {
+func (s Service) Read(state structure.Reader) (Settings, Order, error) {
+	tx := unchecked.Tx(state)
 	settings, version, err := SettingsItem(s.Keys).Get(tx)
 	if err != nil {
 		return Settings{}, Order{}, err

@@ -2,8 +2,10 @@ package home
 
 import (
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/hosting"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -30,8 +32,8 @@ func MayBeStranger(tx *store.ReadTx, h hosting.Hosting, isOutside bool) (bool, e
 
 // CheckSignIn returns access.ErrNoSignIn if the request may come from the internet, and the caller's sign-in may have
 // been opened with a guessable password.
-func CheckSignIn(tx *store.ReadTx, c *access.Caller) error {
-	isExposed, err := MayBeStranger(tx, c.Hosting(), c.ThroughTunnel())
+func CheckSignIn(tx structure.Reader, c *access.Caller) error {
+	isExposed, err := MayBeStranger(unchecked.Tx(tx), c.Hosting(), c.ThroughTunnel())
 	if err != nil {
 		return err
 	}

@@ -10,8 +10,10 @@ package home
 
 import (
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -38,11 +40,11 @@ type Settings struct {
 
 // Read returns the settings in force. A hosted school, which an operator runs, is always a public server at its URL,
 // whatever is stored.
-func Read(tx *store.ReadTx, h hosting.Hosting) (Settings, error) {
+func Read(tx structure.Reader, h hosting.Hosting) (Settings, error) {
 	if h.IsOn() {
 		return Settings{IsDirect: true, Address: h.URL}, nil
 	}
-	return Stored(tx)
+	return Stored(unchecked.Tx(tx))
 }
 
 // Stored returns the stored settings, and ignores hosting. Use [Read] in code that also serves hosted schools.

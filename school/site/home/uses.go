@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -60,7 +61,7 @@ func (x *Uses) Own(s *access.Scope) ([]Use, error) {
 		}
 		return max(first, 1) - 1, nil
 	}
-	if err := x.events.Follow(s.ReadTx, store.Indexer{Rebuild: rebuild, Apply: x.apply}); err != nil {
+	if err := x.events.Follow(unchecked.Tx(s), store.Indexer{Rebuild: rebuild, Apply: x.apply}); err != nil {
 		return nil, err
 	}
 

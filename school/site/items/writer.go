@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -28,7 +29,7 @@ func For(c *access.Caller) Writer { return person{c} }
 type person struct{ caller *access.Caller }
 
 func (p person) View(ctx context.Context, f func(*store.ReadTx) error) error {
-	_, err := p.caller.Read(ctx, access.Strong, func(s *access.Scope) error { return f(s.ReadTx) })
+	_, err := p.caller.Read(ctx, access.Strong, func(s *access.Scope) error { return f(unchecked.Tx(s)) })
 	return err
 }
 

@@ -14,8 +14,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/items"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/structure"
 )
 
 // Letterhead contains the text that is printed around the school's name. Each field may be empty.
@@ -61,8 +62,8 @@ func (l Letterhead) HasNIPOf(u attendance.User) bool {
 var stored = items.Plain[Letterhead]("letterhead")
 
 // Get returns the letterhead, which is zero until one is set.
-func Get(tx *store.ReadTx) (Letterhead, error) {
-	l, _, err := stored.Get(tx)
+func Get(tx structure.Reader) (Letterhead, error) {
+	l, _, err := stored.Get(unchecked.Tx(tx))
 	return l, err
 }
 

@@ -12,7 +12,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/internal/picture"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -33,7 +35,7 @@ var logo = items.Plain[[]byte](attendance.LogoItem)
 
 // LogoTag returns a cache tag that changes with the logo, or "" if the school has no logo. It does not read the
 // picture. The tag depends on the name of the cluster's history, because version numbers can repeat after a restore.
-func LogoTag(tx *store.ReadTx) string { return tagOf(tx, tx.ItemVersion(logo.Name())) }
+func LogoTag(tx structure.Reader) string { return tagOf(unchecked.Tx(tx), tx.ItemVersion(logo.Name())) }
 
 // LogoTagAt is like [LogoTag], for the logo of the closed month's revision that the event seq has stored.
 func LogoTagAt(tx *store.ReadTx, seq uint64) string { return tagOf(tx, tx.LogoVersionAt(seq)) }
@@ -47,8 +49,8 @@ func tagOf(tx *store.ReadTx, version uint64) string {
 }
 
 // Logo returns the picture and its media type, or store.ErrNotFound.
-func Logo(tx *store.ReadTx) (file []byte, media string, err error) {
-	file, version, err := logo.Get(tx)
+func Logo(tx structure.Reader) (file []byte, media string, err error) {
+	file, version, err := logo.Get(unchecked.Tx(tx))
 	switch {
 	case err != nil:
 		return nil, "", err
@@ -59,7 +61,8 @@ func Logo(tx *store.ReadTx) (file []byte, media string, err error) {
 }
 
 // FormerLogo returns a replaced logo that a closed month still prints, with its media type, or store.ErrNotFound.
-func FormerLogo(tx *store.ReadTx, tag string) (file []byte, media string, err error) {
+func FormerLogo(state structure.Reader, tag string) (file []byte, media string, err error) {
+	tx := unchecked.Tx(state)
 	item, err := tx.FormerLogo(func(version uint64) bool { return tagOf(tx, version) == tag })
 	if err != nil {
 		return nil, "", err

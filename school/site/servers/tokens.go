@@ -18,7 +18,9 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/cluster/join"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -119,11 +121,11 @@ func (t *Tokens) Create(ctx context.Context, c *access.Caller) (join.Token, atte
 	expires := t.now() + attendance.Millis(TokenLife.Milliseconds())
 	next := token{Hash: t.hash(made.Secret[:]), Creator: c.User.ID, Expires: expires}
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		creator, err := s.User(c.User.ID)
+		creator, err := unchecked.Tx(s).User(c.User.ID)
 		if err != nil {
 			return err
 		}
-		next.Grant, err = grantOf(s.ReadTx, creator)
+		next.Grant, err = grantOf(unchecked.Tx(s), creator)
 		return err
 	})
 	if err != nil {
@@ -149,7 +151,8 @@ func (t *Tokens) Cancel(ctx context.Context, c *access.Caller) error {
 }
 
 // Open returns how many tokens could still be used.
-func Open(tx *store.ReadTx, now attendance.Millis) (n int, err error) {
+func Open(state structure.Reader, now attendance.Millis) (n int, err error) {
+	tx := unchecked.Tx(state)
 	all, _, err := stored.Get(tx)
 	if err != nil {
 		return 0, err
