@@ -71,8 +71,9 @@ cover: assets ## Common: report test coverage by top-level package, and write co
 	@echo "To see the uncovered lines, run: go tool cover -html=coverage.out"
 
 LONG    ?=
-SINCE   ?=
-RUNLONG := go run ./tests/tools/runlong -since '$(SINCE)'
+# A change is what the working tree has gained since it left this branch or commit.
+SINCE   ?= $(or $(shell git rev-parse -q --verify '@{upstream}' 2>/dev/null),main)
+RUNLONG  = go run ./tests/tools/runlong -since '$(SINCE)'
 
 .PHONY: test-long
 test-long: ## Common: run the long tests for changed code (LONG: names, or all; SINCE: a commit)

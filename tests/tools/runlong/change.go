@@ -1,28 +1,17 @@
 package main
 
 import (
-	"errors"
+	"bytes"
 	"fmt"
+	"os/exec"
 	"strings"
 
 	"github.com/hadir-school/hadir/tests/longtest"
-	"github.com/hadir-school/hadir/tests/tools/command"
 )
 
-var errNoBase = errors.New("the branch has no upstream: name a commit, as in make test-long SINCE=main, or set LONG")
-
-// readChange returns what has changed in the working tree since a commit. The default is the last commit that the
-// upstream branch contains.
+// readChange returns what has changed in the working tree since the last commit that it shares with a branch or commit.
 func readChange(since string) (longtest.Change, error) {
-	if since == "" {
-		shared, err := gitLines("merge-base", "HEAD", "@{upstream}")
-		if err != nil {
-			return longtest.Change{}, fmt.Errorf("%w: %w", errNoBase, err)
-		}
-		since = shared[0]
-	}
-
-	files, err := gitLines("diff", "--name-only", "--no-renames", "--end-of-options", since, "--")
+	files, err := gitLines("diff", "--merge-base", "--name-only", "--no-renames", "--end-of-options", since, "--")
 	if err != nil {
 		return longtest.Change{}, err
 	}
@@ -52,11 +41,15 @@ func readTests() (map[string][]string, error) {
 	return tests, nil
 }
 
-// gitLines runs git, and returns the lines of its output.
+// gitLines runs git, and returns the lines of its output, in which paths are not quoted. In CI, the clone may have
+// another owner.
 func gitLines(args ...string) ([]string, error) {
-	out, err := command.Git(args...)
+	var stderr bytes.Buffer
+	cmd := exec.Command("git", append([]string{"-c", "safe.directory=*", "-c", "core.quotePath=false"}, args...)...)
+	cmd.Stderr = &stderr
+	out, err := cmd.Output()
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("git %s: %w: %s", args[0], err, bytes.TrimSpace(stderr.Bytes()))
 	}
-	return strings.FieldsFunc(out, func(r rune) bool { return r == '\n' }), nil
+	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' }), nil
 }

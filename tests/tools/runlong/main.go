@@ -2,8 +2,8 @@
 //
 //	runlong [-list | -debian | -resume] [-since COMMIT] NAME|due|all|full …
 //
-// The argument "due" selects the suites whose files have changed since COMMIT or, by default, relative to the
-// upstream branch. The argument "full" selects all suites and the other steps of make test-full.
+// The argument "due" selects the suites whose files have changed since COMMIT. The argument "full" selects all
+// suites and the other steps of make test-full.
 //
 // The command runs every selected suite, even after a failure, and prints the results and durations. A suite that
 // needs a missing program is reported as left out, and counts as neither passed nor failed.
@@ -34,7 +34,7 @@ func run() error {
 	list := flag.Bool("list", false, "print the suites and their folders")
 	debian := flag.Bool("debian", false, "print the Debian packages that the suites need")
 	resume := flag.Bool("resume", false, "skip the suites that have passed on this source tree")
-	since := flag.String("since", "", "`commit` after which a change makes a suite due")
+	since := flag.String("since", "main", "`commit` after which a change makes a suite due")
 	flag.Parse()
 
 	chosen, err := choose(flag.Args(), *since)

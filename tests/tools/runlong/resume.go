@@ -13,7 +13,6 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/tests/longtest"
-	"github.com/hadir-school/hadir/tests/tools/command"
 )
 
 // resultsDir contains a directory for each source tree, with an empty file for each suite that has passed on it.
@@ -59,17 +58,23 @@ func resumeSuites(out io.Writer, suites []longtest.Suite) error {
 // hashTree returns a hash of what the results depend on: the files that git tracks or would add, the version of Go,
 // and the settings of the tests. A commit alone does not change the hash.
 func hashTree() (string, error) {
-	paths, err := command.Files()
+	paths, err := gitLines("ls-files", "--cached", "--others", "--exclude-standard", "--deduplicate")
 	if err != nil {
 		return "", fmt.Errorf("cannot list the source tree: %w", err)
 	}
 
 	hash := sha256.New()
 	fmt.Fprintf(hash, "%s %q\n", runtime.Version(), settings())
-	for _, path := range paths {
-		info, err := os.Stat(path)
+	for _, path := range slices.Sorted(slices.Values(paths)) {
+		info, err := os.Lstat(path)
+		if errors.Is(err, fs.ErrNotExist) {
+			continue // The deletion is not committed yet.
+		}
 		if err != nil {
 			return "", err
+		}
+		if !info.Mode().IsRegular() {
+			continue
 		}
 		content, err := os.ReadFile(path)
 		if err != nil {
