@@ -1,9 +1,11 @@
 # The Makefile includes these targets, which run the tests. Paths are relative to the top of the clone.
 # docs/develop/testing.md explains the tests, and what they need.
 
-PEBBLE_VERSION := v2.10.3
-MYSQL_VERSIONS := 8.0 8.4 9.6
-PEBBLE := $(TOOLS)/pebble@$(PEBBLE_VERSION)/pebble
+GOTESTSUM_VERSION := v1.13.0
+PEBBLE_VERSION    := v2.10.3
+MYSQL_VERSIONS    := 8.0 8.4 9.6
+GOTESTSUM := $(TOOLS)/gotestsum@$(GOTESTSUM_VERSION)/gotestsum
+PEBBLE    := $(TOOLS)/pebble@$(PEBBLE_VERSION)/pebble
 
 # The seed is fixed, so that every run draws the same cases. CI passes another seed for each commit.
 HADIR_SEED ?= 1
@@ -24,17 +26,24 @@ TESTFLAGS = -timeout $(TIMEOUT) -run '$(RUN)' $(if $(SKIP),-skip '$(SKIP)') -vet
 # Go's test cache does not see RAPID_SEED, so only the default seed may use the cache.
 TESTFLAGS += $(if $(filter-out 1,$(HADIR_SEED)),-count=1)
 
-# Tests often wait, so more of them run at once than there are cores. With the race detector they need the cores.
+GOTEST := tests/tools/test.sh $(GOTESTSUM)
 # The slowest packages start first.
-GOTEST  := go run ./tests/tools/gotest
 SLOWEST := ./cluster ./tests/http ./tests/system ./tests/browser ./tests/compat/promises
 
+$(GOTESTSUM):
+	GOBIN="$$PWD/$(@D)" go install gotest.tools/gotestsum@$(GOTESTSUM_VERSION)
+
 # Without PKG or FULL, exhaustive tests check a sample. Compiling and linking take more than a third of the time.
+SAMPLE = $(if $(PKG)$(FULL),0,1)
+
+# Tests often wait, so more of them run at once than there are cores. With the race detector they need the cores.
+# With DATE, only plain packages run, because a server reads the real clock.
 .PHONY: test
-test: assets $(if $(PKG),,test-ui) ## Common: run the tests that start no service and no browser (PKG: any packages; FULL=1: all cases)
-	@HADIR_TEST_SAMPLE=$(if $(PKG)$(FULL),0,1) $(GOTEST) $(if $(PKG),,-only plain) $(if $(DATE),-date $(DATE)) -- \
+test: assets $(GOTESTSUM) $(if $(PKG),,test-ui) ## Common: run the tests that start no service and no browser (PKG: any packages; FULL=1: all cases)
+	@HADIR_TEST_SAMPLE=$(SAMPLE) $(if $(DATE),go run ./tests/tools/ondate $(DATE)) \
+		$(GOTEST) $(if $(DATE),plain,$(if $(PKG),any,plain)) '$(or $(PKG),$(SLOWEST) ./...)' \
 		'-toolexec=env $(FAST_COMPILER)' \
-		$(if $(PKG),-parallel $(if $(RACE),2,4),-p 3 -parallel $(if $(RACE),2,8)) $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./...)'
+		$(if $(PKG),-parallel $(if $(RACE),2,4),-p 3 -parallel $(if $(RACE),2,8)) $(TESTFLAGS)
 
 # The tests of upgrades need other programs. Compiling those beside a browser would starve it.
 # Without a date the program never warns of its age, so the tests pass in any year.
@@ -45,9 +54,9 @@ programs: build
 
 # Each of these tests is several processes with real timeouts. More than four of them starve each other on two cores.
 .PHONY: test-system
-test-system: programs ## Common: run the tests with real processes, Redis, MariaDB, nginx and Chromium
-	@$(if $(RACE),,HADIR_BIN="$$PWD/bin/hadir") $(GOTEST) -only system -- \
-		-p 2 -parallel 2 $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./... -./tests/released)'
+test-system: programs $(GOTESTSUM) ## Common: run the tests with real processes, Redis, MariaDB, nginx and Chromium
+	@$(if $(RACE),,HADIR_BIN="$$PWD/bin/hadir") \
+		$(GOTEST) system '$(or $(PKG),$(SLOWEST) ./... -./tests/released)' -p 2 -parallel 2 $(TESTFLAGS)
 
 # The small packages whose goroutines carry a check-in or an event. The long tests cover the others.
 RACED := ./cluster/gossip ./cluster/rpc ./cluster/transport ./queue/... ./jobs/... ./redis ./export/webhook \
@@ -60,14 +69,17 @@ test-race: ## Test: run the race detector on the small packages that own gorouti
 # These packages test a hadir in another process, whose coverage go test does not measure.
 OUT_OF_PROCESS := ./tests/system ./tests/browser ./tests/deploy ./tests/compat/promises ./tests/released
 
+# go test -coverprofile would repeat each statement for every test binary. covdata merges their counts.
+COVERAGE := .cache/coverage
+
 .PHONY: cover
-cover: assets ## Common: report test coverage by top-level package, and write coverage.out
-	@mkdir -p .cache
-	@$(GOTEST) -- -p 3 -parallel 4 $(TESTFLAGS) -coverprofile=.cache/coverage.raw \
-		-coverpkg=$$(tr ' ' , <<<'$(filter-out %/pb,$(PRODUCT))') '$(or $(PKG),$(SLOWEST) ./... $(OUT_OF_PROCESS:%=-%))' | \
+cover: assets $(GOTESTSUM) ## Common: report test coverage by package, and write coverage.out
+	@rm -rf $(COVERAGE) && mkdir -p $(COVERAGE)
+	@$(GOTEST) any '$(or $(PKG),$(SLOWEST) ./... $(OUT_OF_PROCESS:%=-%))' -p 3 -parallel 4 $(TESTFLAGS) \
+		-coverpkg=$$(tr ' ' , <<<'$(filter-out %/pb,$(PRODUCT))') -args -test.gocoverdir="$$PWD/$(COVERAGE)" | \
 		sed 's/.coverage: .*//; /^coverage: /d'
-	@awk -v module=$(MODULE) -v merged=coverage.out -f tests/tools/cover.awk .cache/coverage.raw
-	@rm .cache/coverage.raw
+	@go tool covdata percent -i $(COVERAGE) -o coverage.out
+	@go tool cover -func coverage.out | awk 'END { print "total:", $$NF }'
 	@echo "To see the uncovered lines, run: go tool cover -html=coverage.out"
 
 LONG    ?=
@@ -96,18 +108,18 @@ test-go-alone: ## Test: run go test -short without root, git history, Node or an
 	@tests/tools/go-alone.sh
 
 .PHONY: test-compose
-test-compose: ## Test: test the image, an installation and the demo under faults (needs a container engine)
+test-compose: $(GOTESTSUM) ## Test: test the image, an installation and the demo under faults (needs a container engine)
 	@if ! docker info >/dev/null 2>&1; then echo "left out: Compose, no container engine runs"; exit; fi; \
 	$(MAKE) --no-print-directory docker; \
-	HADIR_IMAGE=$(IMAGE) HADIR_TEST_REQUIRE=docker $(GOTEST) -- -vet=off -timeout 40m -run Compose ./tests/deploy
+	HADIR_IMAGE=$(IMAGE) HADIR_TEST_REQUIRE=docker $(GOTEST) any ./tests/deploy -vet=off -timeout 40m -run Compose
 
 # Each share has its own seed.
 CASES := 200000
 
 .PHONY: cases
-cases: ## Test: run the property tests with 200,000 cases
+cases: $(GOTESTSUM) ## Test: run the property tests with 200,000 cases
 	@HADIR_CASES=$$(($(CASES) / $(notdir $(SHARE)))) HADIR_SEED=$$(($(HADIR_SEED) + $(CASES) * $(firstword $(subst /, ,$(SHARE))))) \
-		$(GOTEST) -- -vet=off -timeout 2h './export ./fsm ./queue ./attendance'
+		$(GOTEST) any './export ./fsm ./queue ./attendance' -vet=off -timeout 2h
 
 .PHONY: test-ui
 test-ui: assets
@@ -119,9 +131,9 @@ upgrade-test: ## Test: test compatibility, upgrade and rollback (HADIR_UPGRADE_F
 		RUN='Releases|ARelease|EachRelease|PreviousRelease|OlderRelease|RollingUpgrade|NodesRollBack'
 
 .PHONY: mysql-test
-mysql-test: $(MYSQL_VERSIONS:%=$(TOOLS)/mysql@%/bin/mysqld) ## Test: test the export on real MySQL servers (needs micromamba)
+mysql-test: $(MYSQL_VERSIONS:%=$(TOOLS)/mysql@%/bin/mysqld) | $(GOTESTSUM) ## Test: test the export on real MySQL servers (needs micromamba)
 	for server in $^; do \
-		HADIR_MYSQLD="$$PWD/$$server" HADIR_TEST_REQUIRE=mysql $(GOTEST) -- -vet=off -timeout $(TIMEOUT) ./tests/export; \
+		HADIR_MYSQLD="$$PWD/$$server" HADIR_TEST_REQUIRE=mysql $(GOTEST) any ./tests/export -vet=off -timeout $(TIMEOUT); \
 	done
 
 $(TOOLS)/mysql@%/bin/mysqld:

@@ -129,7 +129,7 @@ $(GOVULNCHECK):
 	GOBIN="$$PWD/$(@D)" go install golang.org/x/vuln/cmd/govulncheck@$(GOVULNCHECK_VERSION)
 
 .PHONY: tools
-tools: $(GOLANGCI) $(GOVULNCHECK) linters ## Check: install the pinned tools of make check into .cache/
+tools: $(GOTESTSUM) $(GOLANGCI) $(GOVULNCHECK) linters ## Check: install the pinned tools of make test and make check into .cache/
 
 # Also the packages that only tests and benchmarks use.
 .PHONY: build-other-systems

@@ -1,32 +1,53 @@
+// Command ondate runs a command in which Go tests see another date. It shifts time.Now by whole days.
+//
+//	ondate 2031-03-01|future COMMAND…
 package main
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"strconv"
 	"time"
 
 	"github.com/hadir-school/hadir/tests/timeshift"
 )
 
-// shiftDate returns the environment in which go test runs the tests on a date. It writes files into dir.
-func shiftDate(dir, date string, now time.Time) (env []string, err error) {
-	day, err := parseDate(date, cmp.Or(os.Getenv("HADIR_SEED"), "1"), now)
-	if err != nil {
-		return nil, err
+func main() {
+	if err := run(os.Args[1:], time.Now()); err != nil {
+		fmt.Fprintln(os.Stderr, "ondate:", err)
+		os.Exit(1)
 	}
-	path, err := timeshift.Overlay(dir)
+}
+
+func run(args []string, now time.Time) error {
+	if len(args) < 2 {
+		return errors.New("name a date and a command")
+	}
+	day, err := parseDate(args[0], cmp.Or(os.Getenv("HADIR_SEED"), "1"), now)
 	if err != nil {
-		return nil, err
+		return err
+	}
+	dir, err := os.MkdirTemp("", "ondate-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	overlay, err := timeshift.Overlay(dir)
+	if err != nil {
+		return err
 	}
 
 	fmt.Println("on", day.Format(time.DateOnly))
-	return []string{
-		// GOFLAGS also applies to binaries that the tests build.
-		fmt.Sprintf("GOFLAGS=%s -overlay=%s", os.Getenv("GOFLAGS"), path),
-		timeshift.Env(day.Sub(now.UTC().Truncate(24 * time.Hour))),
-	}, nil
+	cmd := exec.Command(args[1], args[2:]...)
+	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
+	// GOFLAGS also applies to binaries that the tests build. The test cache does not know the date.
+	cmd.Env = append(os.Environ(),
+		fmt.Sprintf("GOFLAGS=%s -count=1 -overlay=%s", os.Getenv("GOFLAGS"), overlay),
+		timeshift.Env(day.Sub(now.UTC().Truncate(24*time.Hour))))
+	return cmd.Run()
 }
 
 // parseDate returns the day of a date. For "future", the seed picks a leap day, the end of a year or any other day of
