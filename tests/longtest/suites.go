@@ -2,7 +2,7 @@
 //
 // Each suite takes a few minutes on two cores with a warm build cache, and lists the directories that it covers. make
 // test-long runs the suites whose directories have changed, CI runs the suites listed in .ci/run, and make test-full
-// runs all suites.
+// and the nightly workflow run all suites.
 //
 // A long test calls [Only], or calls [Enabled] to choose its size. Both functions fail a test that belongs to no
 // suite.

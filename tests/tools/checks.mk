@@ -1,9 +1,11 @@
 # The Makefile includes these targets, which run the static checks. Paths are relative to the top of the clone.
 # docs/develop/testing.md explains the checks.
 
+ACTIONLINT_VERSION  := v1.7.12
 GOLANGCI_VERSION    := v2.16.0
 GOVULNCHECK_VERSION := v1.11.0
 RUFF_VERSION        := 0.16.9
+ACTIONLINT  := $(TOOLS)/actionlint@$(ACTIONLINT_VERSION)/actionlint
 GOLANGCI    := $(TOOLS)/golangci-lint@$(GOLANGCI_VERSION)/golangci-lint
 GOVULNCHECK := $(TOOLS)/govulncheck@$(GOVULNCHECK_VERSION)/govulncheck
 RUFF        := $(TOOLS)/ruff@$(RUFF_VERSION)
@@ -67,11 +69,15 @@ check-other-systems:
 	@echo "GOOS=windows go vet"; GOOS=windows GOARCH=amd64 CGO_ENABLED=0 go vet $(PRODUCT)
 
 .PHONY: lint
-lint: lint-go lint-scripts ## Check: run golangci-lint (with go vet), eslint, shellcheck and ruff
+lint: lint-go lint-scripts lint-workflows ## Check: run golangci-lint (with go vet), eslint, shellcheck, ruff and actionlint
 
 .PHONY: lint-go
 lint-go: $(GOLANGCI)
-	$(GOLANGCI) run ./...
+	$(GOLANGCI) run $(or $(PKG),./...)
+
+.PHONY: lint-workflows
+lint-workflows: $(ACTIONLINT)
+	$(ACTIONLINT) .github/workflows/*.yml
 
 SHELL_SCRIPTS = $(shell grep -rlIE --exclude-dir=node_modules --exclude='*.go' '^.!/.*[/ ](ba)?sh$$' .ci deploy tests)
 
@@ -122,6 +128,9 @@ check-vulnerabilities: $(GOVULNCHECK)
 		echo "****************************************************************************"; \
 	else echo "$$out"; exit 1; fi
 
+$(ACTIONLINT):
+	GOBIN="$$PWD/$(@D)" go install github.com/rhysd/actionlint/cmd/actionlint@$(ACTIONLINT_VERSION)
+
 $(GOLANGCI):
 	GOBIN="$$PWD/$(@D)" go install github.com/golangci/golangci-lint/v2/cmd/golangci-lint@$(GOLANGCI_VERSION)
 
@@ -129,7 +138,7 @@ $(GOVULNCHECK):
 	GOBIN="$$PWD/$(@D)" go install golang.org/x/vuln/cmd/govulncheck@$(GOVULNCHECK_VERSION)
 
 .PHONY: tools
-tools: $(GOTESTSUM) $(GOLANGCI) $(GOVULNCHECK) linters ## Check: install the pinned tools of make test and make check into .cache/
+tools: $(GOTESTSUM) $(ACTIONLINT) $(GOLANGCI) $(GOVULNCHECK) linters ## Check: install the pinned tools of make test and make check into .cache/
 
 # Also the packages that only tests and benchmarks use.
 .PHONY: build-other-systems
