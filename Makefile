@@ -1,7 +1,7 @@
 # make demo     starts three nodes and a sample school
 # make build    builds bin/hadir
 # make test     runs the tests that start no service and no browser
-# make check    runs the linters
+# make verify   runs the checks and tests for your change
 # make help     lists the common targets, and make help-all lists the others, too
 #
 # This file builds hadir. It includes the other targets from the files that its last lines name.

@@ -87,6 +87,10 @@ LONG    ?=
 SINCE   ?= $(or $(shell git rev-parse -q --verify '@{upstream}' 2>/dev/null),main)
 RUNLONG  = go run ./tests/tools/runlong -since '$(SINCE)'
 
+.PHONY: verify
+verify: ## Common: run the checks and tests for your change, before you send it (SINCE: a commit)
+	@tests/tools/verify.sh '$(SINCE)'
+
 .PHONY: test-long
 test-long: ## Common: run the long tests for changed code (LONG: names, or all; SINCE: a commit)
 	@$(RUNLONG) $(or $(LONG),due)
