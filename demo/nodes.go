@@ -134,7 +134,7 @@ func (s *supervisor) handleStartOrExit(e proc.Event, started bool) {
 	case e.Expected:
 		fmt.Fprintf(s.cfg.Out, "%s killed, pid %d\n", e.Name, e.PID)
 	default:
-		crash := fmt.Sprintf("%s has ended by itself (%v): %s", e.Name, e.Err, lastLine(s.layout.log(e.Name)))
+		crash := describeExit(e, s.layout.log(e.Name))
 		fmt.Fprintln(s.cfg.Out, crash)
 		s.mu.Lock()
 		s.crashed = append(s.crashed, crash)
@@ -145,6 +145,16 @@ func (s *supervisor) handleStartOrExit(e proc.Event, started bool) {
 			s.restart(e.Name)
 		}
 	}
+}
+
+// describeExit returns a sentence about a node that the demo has neither stopped nor killed. A node that exits logs
+// its reason last. After a signal, the last line of its log is unrelated.
+func describeExit(e proc.Event, logFile string) string {
+	var exit *exec.ExitError
+	if errors.As(e.Err, &exit) && !exit.Exited() {
+		return fmt.Sprintf("%s was ended from outside the demo (%v), pid %d", e.Name, e.Err, e.PID)
+	}
+	return fmt.Sprintf("%s has ended by itself (%v): %s", e.Name, e.Err, lastLine(logFile))
 }
 
 // restartDelay is how long a node that has ended by itself stays down.
