@@ -1,325 +1,270 @@
-# An installation on one machine: three nodes, nginx, Redis and MySQL.
+# The demo: three nodes with a sample school, nginx, Redis and MySQL.
 #
-#   make docker secrets up
+#   docker compose up
 #
-# Until make secrets has run, docker compose up starts the demo instead: see compose.yaml.
+# docs/operate/demo.md describes it. A real school runs deploy/installation.yml instead.
 #
-# Understood by Compose v2 and by docker-compose 1.29. Settings are in .env, which
-# make secrets makes of .env.example; secrets are files in the folder that
-# HADIR_SECRETS names.
+# All passwords here are public. The demo shares no image tag, volume or network with an
+# installation, and its ports are bound to 127.0.0.1. HADIR_DEMO_AUDIENCE opens one of them to
+# the network, where it serves only the check-in page.
 #
-# Names and addresses are fixed in hosts files. Docker's DNS forgets a stopped container,
-# and passes the lookup on to a resolver outside, which can take longer than a failover.
-#
-# The option z of a mount lets containers read it under SELinux. Other systems ignore it.
+# An installation of 0.8.0 may have left its override file in this folder, and Compose merges it
+# into the demo. The demo therefore uses other data paths and another port inside its containers.
+
+name: hadir-demo
 
 x-base: &base
-  restart: unless-stopped
+  # The .env of an installation of 0.8.0 sets HADIR_SECRETS, and gives the demo the school's project
+  # name. Compose then rejects this platform, before it replaces a container. The file itself must
+  # stay valid: if Compose cannot load it, down -v deletes every volume of the project.
+  platform: "${HADIR_SECRETS:+STOP. The file .env belongs to an installation. Run make up for the upgrade step}"
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  logging: &logging
+  logging:
     driver: json-file
-    options: {max-size: 10m, max-file: "5"}
-  extra_hosts: &hosts
-    - "nginx:${HADIR_NET:-172.30.79}.10"
-    - "node-1:${HADIR_NET:-172.30.79}.11"
-    - "node-2:${HADIR_NET:-172.30.79}.12"
-    - "node-3:${HADIR_NET:-172.30.79}.13"
-    - "redis:${HADIR_NET:-172.30.79}.20"
-    - "mysql:${HADIR_NET:-172.30.79}.21"
+    options: {max-size: 10m, max-file: "2"}
+  # The addresses are fixed, because nginx resolves a name only once.
+  extra_hosts:
+    - "nginx:${HADIR_DEMO_NET:-172.30.80}.10"
+    - "node-1:${HADIR_DEMO_NET:-172.30.80}.11"
+    - "node-2:${HADIR_DEMO_NET:-172.30.80}.12"
+    - "node-3:${HADIR_DEMO_NET:-172.30.80}.13"
+    - "redis:${HADIR_DEMO_NET:-172.30.80}.20"
+    - "mysql:${HADIR_DEMO_NET:-172.30.80}.21"
+    - "demo:${HADIR_DEMO_NET:-172.30.80}.30"
+    - "buttons:${HADIR_DEMO_NET:-172.30.80}.31"
+
+x-healthcheck: &healthcheck
+  interval: 10s
+  timeout: 5s
+  retries: 3
+  start_period: 5m
+
+x-environment: &environment
+  HADIR_DEMO_CONTROL_TOKEN: hadir-demo-control
+  # Docker passes the proxy of its host to containers, but these talk only to each other.
+  NO_PROXY: "*"
+
+x-hadir: &hadir
+  <<: *base
+  image: ${HADIR_DEMO_IMAGE:-hadir-demo:dev}
+  pull_policy: never
+  # The image declares /data as a volume. An installation has its data there, so the demo covers it.
+  tmpfs: ["/data", "/tmp"]
+  environment: *environment
 
 x-node: &node
-  <<: *base
-  image: ${HADIR_IMAGE:-hadir:dev}
-  command: ["serve"]
-  # Nodes need neither Redis nor MySQL: this is only the order of starting.
-  depends_on:
-    redis: {condition: service_started}
-    mysql: {condition: service_started}
+  <<: *hadir
+  command:
+    - serve
+    - --demo
+    - --demo-people-file=/school/people.json
+    - --cluster-key-file=/school/cluster.key
+    - --data-dir=/demo
+    - --join=node-1:7946,node-2:7946,node-3:7946
+    - --bootstrap-expect=3
+    - --redis-url=redis://:hadir-demo-redis@redis:6379/0
+    - --export-url=mysql://hadir:hadir-demo-mysql@mysql:3306/hadir
+    - --trusted-proxies=${HADIR_DEMO_NET:-172.30.80}.10
+    - --log-level=${HADIR_DEMO_LOG_LEVEL:-warn}
   environment: &node-environment
-    HADIR_DATA_DIR: /data
-    HADIR_BACKUP_DIR: /backups
-    HADIR_MACHINE_ADDR: ":8090"
-    HADIR_JOIN: node-1:7946,node-2:7946,node-3:7946
-    HADIR_BOOTSTRAP_EXPECT: "3"
-    HADIR_CLUSTER_KEY_FILE: /run/secrets/cluster_key
-    HADIR_REDIS_URL_FILE: /run/secrets/redis_url
-    HADIR_EXPORT_URL_FILE: /run/secrets/export_url
-    HADIR_ADMIN_EMAIL: ${HADIR_ADMIN_EMAIL:-admin@hadir.example}
-    HADIR_ADMIN_PASSWORD_FILE: /run/secrets/admin_password
-    HADIR_TIME_ZONE: ${HADIR_TIME_ZONE:-Asia/Jakarta}
-    HADIR_RAFT_MULTIPLIER: ${HADIR_RAFT_MULTIPLIER:-1}
-    HADIR_TRUSTED_PROXIES: ${HADIR_NET:-172.30.79}.10
-    HADIR_METRICS_ALLOW: ${HADIR_NET:-172.30.79}.30
-    HADIR_LOG_FORMAT: json
-    GOMEMLIMIT: ${HADIR_NODE_GOMEMLIMIT:-400MiB}
-    # For the commands: docker compose exec node-1 hadir cluster status
-    HADIR_EMAIL: ${HADIR_ADMIN_EMAIL:-admin@hadir.example}
-    HADIR_PASSWORD_FILE: /run/secrets/admin_password
-  secrets: [cluster_key, redis_url, export_url, admin_password]
-  # Healthy means: this node can take a check-in.
+    <<: *environment
+    HADIR_DEMO_CONTROL_URL: http://demo:8081
+  restart: on-failure
+  depends_on:
+    demo: {condition: service_healthy}
   healthcheck:
+    <<: *healthcheck
     test: ["CMD", "/usr/local/bin/hadir", "health", "--ready"]
-    interval: 10s
-    timeout: 5s
-    retries: 3
-    start_period: 20s
-  stop_grace_period: 10s
-  deploy:
-    resources:
-      limits:
-        cpus: "${HADIR_NODE_CPUS:-1.0}"
-        memory: ${HADIR_NODE_MEMORY:-512M}
+
+# The images of Redis and MySQL fix their data paths. Each service mounts its volume a second
+# time, at /demo, and refuses to start if the data path leads elsewhere.
+x-check-volume: &check-volume |
+  [ "$$DATA_PATH" -ef /demo ] && exec "$$@"
+  echo "$$DATA_PATH is not the volume of the demo: move the override file of the installation to deploy/" >&2
+  exit 1
+
+# MySQL's image takes a half-finished setup for a database. A file therefore marks the setup
+# until its last step, and the next start begins again if that file remains.
+x-repeat-setup: &repeat-setup |
+  mark=$$DATA_PATH/.setup-unfinished
+  [ ! -e "$$mark" ] || rm -rf "$${DATA_PATH:?}"/*
+  [ -d "$$DATA_PATH/mysql" ] || touch "$$mark"
+  echo "rm '$$mark'" >/docker-entrypoint-initdb.d/finish.sh
+  exec "$$@"
+
+# Access to the engine's socket equals root on its host, so these services need a profile.
+x-engine: &engine
+  <<: *hadir
+  user: "0:0"
+  security_opt: ["no-new-privileges:true", "label:disable"] # SELinux would deny that access.
+  environment:
+    <<: *environment
+    HADIR_COMPOSE: ${COMPOSE_PROJECT_NAME:-hadir-demo}
 
 services:
+  # Provides the sample school and the files of nginx, sends the check-ins of a morning, and prints the URL.
+  demo:
+    <<: *hadir
+    build: {context: .}
+    command:
+      - compose-demo
+      - school
+      - --dir=/demo
+      - --url=http://127.0.0.1:${HADIR_DEMO_PORT:-8080}
+      - --history=${HADIR_DEMO_HISTORY:-30}
+      - --audience=${HADIR_DEMO_AUDIENCE:-}
+    # Compose cannot omit a port. Without an audience, it takes any free port, and nothing listens behind it.
+    ports: ["${HADIR_DEMO_AUDIENCE:-127.0.0.1:}:8082"]
+    volumes: ["demo-school:/demo"]
+    networks:
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.30"}
+      demo-port: {priority: 1}
+
   node-1:
     <<: *node
-    # Only one service builds the image, because concurrent builds of one tag can fail.
-    build:
-      context: .
-      args:
-        VERSION: ${HADIR_VERSION:-dev}
-        COMMIT: ${HADIR_COMMIT:-}
     hostname: node-1
     environment:
       <<: *node-environment
-      HADIR_NODE_ID: node-1
-    # The backups are in a folder of this machine, so that they outlive the volumes. deploy/backups.sh creates it.
-    volumes: ["node-1:/data", &backups "${HADIR_BACKUPS:-./backups}/nodes:/backups:z"]
+      HADIR_DEMO_FAULTS: /school/node-1.faults.json
+    volumes: ["demo-node-1:/demo", "demo-school:/school:ro"]
     networks:
-      cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.11"}
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.11"}
 
   node-2:
     <<: *node
     hostname: node-2
     environment:
       <<: *node-environment
-      HADIR_NODE_ID: node-2
-    volumes: ["node-2:/data", *backups]
+      HADIR_DEMO_FAULTS: /school/node-2.faults.json
+    volumes: ["demo-node-2:/demo", "demo-school:/school:ro"]
     networks:
-      cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.12"}
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.12"}
 
   node-3:
     <<: *node
     hostname: node-3
     environment:
       <<: *node-environment
-      HADIR_NODE_ID: node-3
-    volumes: ["node-3:/data", *backups]
+      HADIR_DEMO_FAULTS: /school/node-3.faults.json
+    volumes: ["demo-node-3:/demo", "demo-school:/school:ro"]
     networks:
-      cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.13"}
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.13"}
 
+  # It has no restart policy: after a reboot it must not take the port of an installation.
   nginx:
     <<: *base
     image: nginx:stable-alpine
     user: nginx
-    command: ["nginx", "-c", "/etc/nginx/hadir/nginx.conf", "-g", "daemon off;"]
-    # nginx starts before the nodes are ready, and works while any of them is down.
+    command:
+      - sh
+      - -ec
+      - |
+        [ -d /school/nginx/demo ] || { echo "the image of the demo is outdated: run docker compose up --build" >&2; exit 1; }
+        cp /school/nginx/*/*.conf /tmp
+        sed -i -f /school/nginx/demo/nginx.sed /tmp/*.conf
+        exec nginx -c /tmp/nginx.conf -g 'daemon off;'
+    # The service demo writes the configuration, so nginx needs no permission to read the clone.
     depends_on:
-      node-1: {condition: service_started}
-      node-2: {condition: service_started}
-      node-3: {condition: service_started}
-    ports:
-      - "${HADIR_BIND:-0.0.0.0}:${HADIR_HTTP_PORT:-8080}:8080"
-      - "${HADIR_BIND:-0.0.0.0}:${HADIR_HTTPS_PORT:-8443}:8443"
-      - "${HADIR_MACHINE_BIND:-127.0.0.1}:${HADIR_MACHINE_PORT:-8090}:8090"
-    volumes:
-      - ./deploy/nginx:/etc/nginx/hadir:ro,z
+      demo: {condition: service_healthy}
+    ports: ["127.0.0.1:${HADIR_DEMO_PORT:-8080}:8088"]
+    volumes: ["demo-school:/school:ro"]
     tmpfs: ["/tmp"]
-    secrets: [tls_cert, tls_key]
     networks:
-      cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.10"}
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.10"}
       # Docker Desktop publishes the ports of a container only if its first network is not internal.
-      front: &first {priority: 1}
+      demo-port: {priority: 1}
     healthcheck:
-      test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:8080/-/health"]
-      interval: 10s
-      timeout: 3s
-      retries: 3
-      start_period: 5s
-    stop_signal: SIGQUIT
-    stop_grace_period: 15s
-    deploy:
-      resources:
-        limits: {cpus: "1.0", memory: 256M}
+      <<: *healthcheck
+      test: ["CMD", "wget", "-q", "-Y", "off", "-O", "/dev/null", "http://127.0.0.1:8080/-/health"]
+    stop_signal: SIGTERM
 
-  # Second copies of undecided check-ins, and jobs. Never on the way of a decision.
   redis:
     <<: *base
     image: redis:7-alpine
     user: redis
-    # The file holds the password, which a command line would show.
-    command: ["redis-server", "/run/secrets/redis_conf", "--dir", "/data", "--appendonly", "yes", "--appendfsync", "always",
-              "--save", "", "--maxmemory", "192mb", "--maxmemory-policy", "noeviction"]
-    volumes: ["redis:/data"]
-    secrets: [redis_conf, redis_password]
+    attach: false
+    entrypoint: [sh, -c, *check-volume, sh, docker-entrypoint.sh]
+    command: ["redis-server", "--requirepass", "hadir-demo-redis", "--loglevel", "warning", "--dir", "/data",
+              "--appendonly", "yes", "--appendfsync", "always", "--save", "", "--maxmemory-policy", "noeviction"]
+    environment:
+      DATA_PATH: /data
+      REDISCLI_AUTH: hadir-demo-redis
+    volumes: ["demo-redis:/data", "demo-redis:/demo:ro"]
     networks:
-      cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.20"}
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.20"}
     healthcheck:
-      test: ["CMD-SHELL", "REDISCLI_AUTH=$$(cat /run/secrets/redis_password) redis-cli ping | grep -q PONG"]
-      interval: 10s
-      timeout: 3s
-      retries: 3
-      start_period: 10s
-    stop_grace_period: 15s
-    deploy:
-      resources:
-        limits: {cpus: "1.0", memory: 320M}
+      <<: *healthcheck
+      test: ["CMD-SHELL", "redis-cli ping | grep -q PONG"]
 
-  # A copy of the history, for SQL queries. The nodes have the original.
   mysql:
     <<: *base
-    image: ${HADIR_MYSQL_IMAGE:-mysql:8.0}
+    image: ${HADIR_DEMO_MYSQL_IMAGE:-mysql:8.0}
     user: mysql
-    command: ["--skip-name-resolve"]
+    # The first start logs dozens of lines, which would bury the URL. docker compose logs shows them.
+    attach: false
+    entrypoint: [sh, -c, *check-volume, sh, sh, -ec, *repeat-setup, sh, docker-entrypoint.sh]
+    command: ["mysqld", "--skip-name-resolve"]
     environment:
-      MYSQL_ROOT_PASSWORD_FILE: /run/secrets/mysql_root_password
+      DATA_PATH: /var/lib/mysql
+      # Root needs no password, and can connect only from inside the container.
+      MYSQL_ALLOW_EMPTY_PASSWORD: "yes"
+      MYSQL_ROOT_HOST: localhost
       MYSQL_DATABASE: hadir
       MYSQL_USER: hadir
-      MYSQL_PASSWORD_FILE: /run/secrets/mysql_password
-    volumes: ["mysql:/var/lib/mysql"]
-    tmpfs: ["/tmp", "/run/mysqld"]
-    secrets: [mysql_root_password, mysql_password]
+      MYSQL_PASSWORD: hadir-demo-mysql
+    volumes: ["demo-mysql:/var/lib/mysql", "demo-mysql:/demo:ro"]
+    tmpfs: ["/tmp", "/run/mysqld", "/docker-entrypoint-initdb.d:uid=999"] # 999 is the user mysql.
     networks:
-      cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.21"}
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.21"}
     healthcheck:
-      # Over TCP: while the first start sets things up, the server is on its socket only.
-      test: ["CMD-SHELL", "MYSQL_PWD=$$(cat /run/secrets/mysql_password) mysqladmin ping -h 127.0.0.1 -u hadir --silent"]
-      interval: 10s
-      timeout: 5s
-      retries: 6
-      start_period: 30s
+      <<: *healthcheck
+      # The check uses TCP, because the server listens only on its socket during the first setup.
+      test: ["CMD-SHELL", "MYSQL_PWD=$$MYSQL_PASSWORD mysql -h 127.0.0.1 -u hadir hadir -e 'SELECT 1'"]
     stop_grace_period: 60s
-    deploy:
-      resources:
-        limits: {cpus: "1.0", memory: "${HADIR_MYSQL_MEMORY:-1G}"}
 
-  # ---- to break it: docker compose --profile chaos run --rm chaos --duration 3m --seed 1 ----
+  # docker compose up -d buttons
+  buttons:
+    <<: *engine
+    profiles: [buttons]
+    command: ["compose-demo", "buttons"]
+    volumes: ["${HADIR_DEMO_SOCKET:-/var/run/docker.sock}:/var/run/docker.sock"]
+    networks:
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.31"}
 
+  # docker compose --profile chaos run --rm chaos --duration 3m --seed 1
   chaos:
-    <<: *base
-    image: ${HADIR_IMAGE:-hadir:dev}
+    <<: *engine
     profiles: [chaos]
-    restart: "no"
-    entrypoint: ["/usr/local/bin/hadir", "chaos"]
+    entrypoint: ["/usr/local/bin/hadir", "chaos", "--url=http://nginx:8088", "--out=/report"]
     command: []
-    # Access to the engine's socket equals root on this machine, so no other service has it.
-    user: "0:0"
-    security_opt: ["no-new-privileges:true", "label:disable"] # SELinux would deny that access.
-    cap_add: [DAC_OVERRIDE] # the report's folder belongs to somebody else
+    cap_add: [DAC_OVERRIDE] # The folder of the report may belong to another user.
     depends_on:
       node-1: {condition: service_healthy}
       node-2: {condition: service_healthy}
       node-3: {condition: service_healthy}
       nginx: {condition: service_healthy}
-    environment:
-      HADIR_COMPOSE: ${COMPOSE_PROJECT_NAME:-hadir}
-      HADIR_URL: https://nginx:8443
-      HADIR_CA: /run/secrets/tls_ca
-      HADIR_NODE_URL: http://{node}:8080
-      HADIR_EMAIL: ${HADIR_ADMIN_EMAIL:-admin@hadir.example}
-      HADIR_PASSWORD_FILE: /run/secrets/admin_password
-      HADIR_OUT: /report
-    secrets: [tls_ca, admin_password]
-    volumes:
-      - ${HADIR_DOCKER_SOCKET:-/var/run/docker.sock}:/var/run/docker.sock
-      - ${HADIR_CHAOS_REPORT:-./chaos-report}:/report
-    tmpfs: ["/tmp"]
+      redis: {condition: service_healthy}
+      mysql: {condition: service_healthy}
+    volumes: ["${HADIR_DEMO_SOCKET:-/var/run/docker.sock}:/var/run/docker.sock", "./chaos-report:/report"]
     networks:
-      cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.40"}
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.40"}
     healthcheck: {disable: true}
-    deploy:
-      resources:
-        limits: {cpus: "1.0", memory: 512M}
-
-  # ---- monitoring: set COMPOSE_PROFILES=observe in .env ----
-
-  prometheus:
-    <<: *base
-    image: prom/prometheus:v3.13.2
-    profiles: [observe]
-    command: ["--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus", "--storage.tsdb.retention.time=30d"]
-    volumes:
-      - ./deploy/prometheus:/etc/prometheus:ro,z
-      - prometheus:/prometheus
-    ports: ["127.0.0.1:${HADIR_PROMETHEUS_PORT:-9090}:9090"]
-    networks:
-      cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.30"}
-      front: *first
-    healthcheck:
-      test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:9090/-/ready"]
-      interval: 10s
-      timeout: 3s
-      retries: 3
-      start_period: 15s
-    deploy:
-      resources:
-        limits: {cpus: "1.0", memory: 512M}
-
-  grafana:
-    <<: *base
-    image: grafana/grafana:12.4
-    profiles: [observe]
-    depends_on:
-      prometheus: {condition: service_healthy}
-    environment:
-      GF_SECURITY_ADMIN_PASSWORD__FILE: /run/secrets/grafana_password
-      GF_ANALYTICS_REPORTING_ENABLED: "false"
-      GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
-      GF_USERS_ALLOW_SIGN_UP: "false"
-      GF_PLUGINS_PREINSTALL_DISABLED: "true"
-    volumes:
-      - ./deploy/grafana/provisioning:/etc/grafana/provisioning:ro,z
-      - ./deploy/grafana/dashboards:/etc/hadir/dashboards:ro,z
-      - grafana:/var/lib/grafana
-    tmpfs: ["/tmp"]
-    secrets: [grafana_password]
-    ports: ["127.0.0.1:${HADIR_GRAFANA_PORT:-3000}:3000"]
-    networks:
-      cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.31"}
-      front: *first
-    extra_hosts:
-      - "prometheus:${HADIR_NET:-172.30.79}.30"
-    healthcheck:
-      test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:3000/api/health"]
-      interval: 10s
-      timeout: 3s
-      retries: 6
-      start_period: 30s
-    deploy:
-      resources:
-        limits: {cpus: "1.0", memory: 384M}
 
 networks:
-  # Requests enter only through nginx. While the network is internal, no connection leaves it.
-  cluster:
-    internal: ${HADIR_NET_INTERNAL:-true}
+  demo:
+    internal: true
     ipam:
       config:
-        - subnet: "${HADIR_NET:-172.30.79}.0/24"
-  front: {}
+        - subnet: "${HADIR_DEMO_NET:-172.30.80}.0/24"
+  # An internal network cannot publish a port.
+  demo-port: {}
 
 volumes:
-  node-1: {}
-  node-2: {}
-  node-3: {}
-  redis: {}
-  mysql: {}
-  prometheus: {}
-  grafana: {}
-
-secrets:
-  cluster_key:
-    file: "${HADIR_SECRETS:?run make secrets for an installation, or cd deploy/hadir-demo for the demo}/cluster.key"
-  admin_password: {file: "${HADIR_SECRETS:?}/admin.password"}
-  redis_conf: {file: "${HADIR_SECRETS:?}/redis.conf"}
-  redis_password: {file: "${HADIR_SECRETS:?}/redis.password"}
-  redis_url: {file: "${HADIR_SECRETS:?}/redis.url"}
-  mysql_root_password: {file: "${HADIR_SECRETS:?}/mysql-root.password"}
-  mysql_password: {file: "${HADIR_SECRETS:?}/mysql.password"}
-  export_url: {file: "${HADIR_SECRETS:?}/export.url"}
-  grafana_password: {file: "${HADIR_SECRETS:?}/grafana.password"}
-  tls_ca: {file: "${HADIR_SECRETS:?}/tls/ca.crt"}
-  tls_cert: {file: "${HADIR_SECRETS:?}/tls/server.crt"}
-  tls_key: {file: "${HADIR_SECRETS:?}/tls/server.key"}
+  demo-school: {}
+  demo-node-1: {}
+  demo-node-2: {}
+  demo-node-3: {}
+  demo-redis: {}
+  demo-mysql: {}

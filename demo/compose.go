@@ -31,7 +31,7 @@ import (
 // "buttons" service, the only container with access to the container engine. The "audience" are the people in the room,
 // who may check in from their own phones.
 
-// These names and ports match deploy/hadir-demo/docker-compose.yml.
+// These names and ports match docker-compose.yml.
 const (
 	httpPort     = ":8080" // the HTTP port of every service that runs hadir
 	controlPort  = ":8081"
@@ -46,8 +46,7 @@ const (
 	nginxFolder    = "nginx"
 )
 
-// mysqlWait is how long the banner waits for MySQL. The log of MySQL's first start would otherwise scroll the banner
-// out of the terminal.
+// mysqlWait is how long the banner waits for MySQL, so that a query right after the banner finds the database.
 const mysqlWait = 30 * time.Second
 
 var composeNodes = []string{"node-1", "node-2", "node-3"}
@@ -235,8 +234,8 @@ func (d *composeDemo) watchers(dial dialFunc) []watcher {
 }
 
 // composeBanner is a format string. Its arguments are the URL, the other links, the accounts and a first API call. The
-// command that deletes data names the Compose project: after "make secrets", a plain "docker compose" would address the
-// real installation instead of the demo.
+// command that deletes data names the Compose project, so that it also removes the buttons service, and no setting in
+// the environment can direct it at an installation.
 const composeBanner = `
 ================================================================================
   The hadir demo is ready. Open %s

@@ -27,6 +27,22 @@
 //   - ledger reserves pupils for the check-ins that the presenter sends from a page (pupils.go). The crowd skips them.
 //   - senders chooses the source of each check-in: the gate, or a phone with the person's own sign-in and a location.
 //
+// # Routes
+//
+// These routes are for administrators. The demo process serves those below /demo.
+//
+//   - POST /api/v1/demo/day/start sets today's hours without a morning. It needs a quorum.
+//   - GET /demo/morning returns the [Report]. POST /demo/morning/start and /stop start and end a morning.
+//   - POST /demo/nodes/n2,n1/kill, /freeze, /thaw and /start act on the nodes in this order. If a node is unknown (404)
+//     or in the wrong state (409 not_now), nothing is done. In containers, they need the buttons service.
+//   - GET /demo/servers returns servers, can_add and removable. POST /demo/servers and DELETE /demo/servers/n4 begin to
+//     add or remove a server. A refusal is 409 with too_many, too_few, no_quorum, busy, or fixed in containers.
+//   - GET /demo/cuts lists the nodes that are cut off. PUT and DELETE /demo/cuts/n3 cut a node off and reconnect it. A
+//     cut gets 409 not_now if the node is down, frozen, joining, leaving or alone.
+//   - POST /demo/pupils?count=30 reserves 1 to 100 pupils whose check-ins will not be duplicates. It returns 409
+//     not_now if too few are free.
+//   - GET /demo/audience returns the audience's link, and the counts phones, accepted and duplicate.
+//
 // # In containers
 //
 // Under Compose, the container engine runs the nodes, and nginx is the load balancer. [RunCompose] replaces the

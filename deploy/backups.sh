@@ -1,5 +1,5 @@
 #!/bin/sh
-# Creates the folder for the nightly backups of docker-compose.yml. secrets.sh and compose.sh run it.
+# Creates the folder for the nightly backups of installation.yml. secrets.sh and installation.sh run it.
 #
 #   deploy/backups.sh FOLDER
 #

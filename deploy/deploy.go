@@ -5,5 +5,5 @@ import "embed"
 
 // DemoNginx contains the nginx configuration of an installation, and the files that adapt it to the Compose demo.
 //
-//go:embed nginx/*.conf hadir-demo/*.conf hadir-demo/nginx.sed
+//go:embed nginx/*.conf demo
 var DemoNginx embed.FS

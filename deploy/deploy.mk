@@ -14,8 +14,7 @@ dist: scripts $(if $(filter linux/%,$(TARGETS)),$(NFPM)) ## Common: build binari
 $(NFPM):
 	GOBIN="$$PWD/$(@D)" go install github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VERSION)
 
-IMAGE   ?= hadir:dev
-COMPOSE ?= $(if $(shell docker compose version 2>/dev/null),docker compose,docker-compose)
+IMAGE ?= hadir:dev
 
 .PHONY: docker
 docker: ## Deployment: build the image (IMAGE=hadir:dev; DOCKER_FLAGS: arguments of docker build)
@@ -26,20 +25,14 @@ docker: ## Deployment: build the image (IMAGE=hadir:dev; DOCKER_FLAGS: arguments
 secrets: ## Deployment: create keys, passwords and a certificate in secrets/ (HOSTS="absen.lan 192.168.1.10")
 	@HADIR_IMAGE=$(IMAGE) deploy/secrets.sh $(HOSTS)
 
-# Without the setting HADIR_SECRETS, Compose would act on the demo.
-.PHONY: installation
-installation:
-	@[ -n "$${HADIR_SECRETS:-}" ] || grep -qs '^[^#]*HADIR_SECRETS' .env || \
-		{ echo ".env is missing or lacks HADIR_SECRETS: run make secrets, or see .env.example" >&2; exit 1; }
-
 .PHONY: up
-up: installation ## Deployment: start the installation with Compose and check it, after make docker secrets
-	@deploy/compose.sh up $(COMPOSE)
+up: ## Deployment: start the installation with Compose and check it, after make docker secrets
+	@deploy/installation.sh up
 
 .PHONY: down
-down: installation ## Deployment: stop the installation, and keep its data
-	@deploy/compose.sh down $(COMPOSE)
+down: ## Deployment: stop the installation, and keep its data
+	@deploy/installation.sh down
 
 .PHONY: pull
-pull: installation ## Deployment: download the current base images and the images of the installation
-	@deploy/compose.sh pull $(COMPOSE)
+pull: ## Deployment: download the current base images and the images of the installation
+	@deploy/installation.sh pull

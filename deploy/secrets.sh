@@ -12,6 +12,7 @@
 # the key of the authority, which no container needs.
 set -eu
 cd "$(dirname "$0")/.."
+sh deploy/check-upgrade.sh
 dir=${HADIR_SECRETS:-secrets}
 umask 077
 mkdir -p "$dir"
@@ -78,6 +79,11 @@ if [ ! -e "$dir/tls/server.crt" ] || [ $# -gt 0 ]; then
     chmod 444 "$dir/tls/ca.crt" "$dir/tls/server.crt" "$dir/tls/server.key"
 fi
 
-[ -e .env ] || { umask 022 && sed "s|^HADIR_SECRETS=.*|HADIR_SECRETS=${HADIR_SECRETS:-./secrets}|" .env.example >.env && echo "made .env"; }
-# Only Compose can tell which folder a setting in .env means, so make up creates that one.
-grep -qs '^[^#]*HADIR_BACKUPS' .env || sh deploy/backups.sh "${HADIR_BACKUPS:-./backups}"
+settings=deploy/installation.env
+if [ ! -e "$settings" ]; then
+    umask 022
+    sed "s|^HADIR_SECRETS=.*|HADIR_SECRETS=${HADIR_SECRETS:-./secrets}|" "$settings.example" >"$settings"
+    echo "made $settings"
+fi
+# Only Compose can tell which folder a setting means, so make up creates that one.
+grep -qs '^[^#]*HADIR_BACKUPS' "$settings" || sh deploy/backups.sh "${HADIR_BACKUPS:-./backups}"

@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
-// composeDemoCmd contains the commands that two containers of the Docker Compose demo (deploy/hadir-demo) run. They
+// composeDemoCmd contains the commands that two containers of the Docker Compose demo (docker-compose.yml) run. They
 // work nowhere else, so they are hidden.
 type composeDemoCmd struct {
 	DemoControlToken string `help:"Token that authenticates requests between the containers." required:""`

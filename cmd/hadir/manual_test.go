@@ -152,8 +152,8 @@ var (
 func TestManualNamesOnlyWhatExists(t *testing.T) {
 	root := model(t)
 	flags := map[string]bool{"help": true}
-	compose := readText(t, "../../.env.example") + readText(t, "../../deploy/compose.sh") +
-		readText(t, "../../deploy/hadir-demo/docker-compose.yml")
+	compose := readText(t, "../../deploy/installation.env.example") + readText(t, "../../deploy/installation.sh") +
+		readText(t, "../../docker-compose.yml")
 	variables := variable.FindAllString(compose, -1)
 	for _, c := range root.Leaves(false) {
 		for _, f := range c.Flags {

@@ -11,7 +11,7 @@ import (
 )
 
 func TestComposeDemoAdmitsAnAudience(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	address := ports.Loopback(s.port) // The project has no installation, so this port is free.
 	s.env = append(s.env, "HADIR_DEMO_AUDIENCE="+address)
 	admin := s.startDemo(s.demoURL)

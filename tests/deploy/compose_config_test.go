@@ -32,7 +32,7 @@ type resolvedProject struct {
 			Published string
 		}
 	}
-	Volumes, Secrets map[string]struct{ Name string }
+	Volumes, Secrets map[string]struct{ Name, File string }
 	Networks         map[string]struct {
 		Name     string
 		Internal bool
@@ -68,12 +68,12 @@ func (p resolvedProject) resources() []string {
 	return all
 }
 
-// releasedEnv is the .env that make secrets has written since 0.1.0, without its comments.
+// releasedEnv contains the settings that make secrets has written since 0.1.0, without comments.
 const releasedEnv = "COMPOSE_PROJECT_NAME=hadir\nHADIR_SECRETS=./secrets\n"
 
-// The folder has the name of an installation's project, so this is also the case of a lost .env.
-func TestCloneWithoutEnvIsTheDemoOnLoopback(t *testing.T) {
-	c := newClone(t, currentCompose, "hadir")
+// The folder has the name of an installation's project.
+func TestCloneIsTheDemoOnLoopback(t *testing.T) {
+	c := newClone(t, "hadir")
 	c.env = append(c.env, "HADIR_BIND=0.0.0.0", "HADIR_IMAGE=hadir:dev")
 	p := c.resolve()
 	if p.Name != "hadir-demo" || len(p.Secrets) > 0 {
@@ -89,14 +89,14 @@ func TestCloneWithoutEnvIsTheDemoOnLoopback(t *testing.T) {
 		t.Errorf("resources (-want +got):\n%s", diff)
 	}
 
-	c.write(".env", releasedEnv)
-	if diff := cmp.Diff(p, c.inDemoFolder().resolve()); diff != "" {
-		t.Errorf("the demo differs in its own folder, beside an installation:\n%s", diff)
+	c.installation(releasedEnv)
+	if diff := cmp.Diff(p, c.resolve()); diff != "" {
+		t.Errorf("the demo differs beside an installation:\n%s", diff)
 	}
 }
 
 func TestOneSettingOpensOnlyTheAudiencesPortToTheNetwork(t *testing.T) {
-	c := newClone(t, currentCompose, "hadir")
+	c := newClone(t, "hadir")
 	c.env = append(c.env, "HADIR_DEMO_AUDIENCE=192.0.2.15:8200")
 	p := c.resolve()
 	got := slices.DeleteFunc(p.resources(), func(r string) bool { return !strings.HasPrefix(r, "port ") })
@@ -110,7 +110,7 @@ func TestOneSettingOpensOnlyTheAudiencesPortToTheNetwork(t *testing.T) {
 
 func TestDemoMountsTheEnginesSocketOnlyInProfiles(t *testing.T) {
 	got := map[string]string{}
-	for name, s := range newClone(t, currentCompose, "hadir").resolve().Services {
+	for name, s := range newClone(t, "hadir").resolve().Services {
 		for _, v := range s.Volumes {
 			if strings.Contains(v.Source, "docker.sock") {
 				got[name] = strings.Join(s.Profiles, ",") + " for " + s.Environment["HADIR_COMPOSE"]
@@ -124,9 +124,8 @@ func TestDemoMountsTheEnginesSocketOnlyInProfiles(t *testing.T) {
 }
 
 func TestServicesFitDockerDesktopAndSELinux(t *testing.T) {
-	for _, env := range []string{"", releasedEnv} {
-		c := newClone(t, currentCompose, "hadir")
-		c.write(".env", env)
+	demo := newClone(t, "hadir")
+	for _, c := range []*composeClone{demo, demo.installation(releasedEnv)} {
 		p := c.resolve()
 		for name, s := range p.Services {
 			// Compose orders the networks by priority, and then by name.
@@ -146,7 +145,7 @@ func TestServicesFitDockerDesktopAndSELinux(t *testing.T) {
 }
 
 func TestDemoNeedsNeitherAReadableCloneNorAHealthyDatabase(t *testing.T) {
-	for name, s := range newClone(t, currentCompose, "hadir").resolve().Services {
+	for name, s := range newClone(t, "hadir").resolve().Services {
 		if len(s.Profiles) > 0 {
 			continue
 		}
@@ -163,70 +162,52 @@ func TestDemoNeedsNeitherAReadableCloneNorAHealthyDatabase(t *testing.T) {
 	}
 }
 
+// installationResources is what an installation with the default settings has owned since 0.8.0.
+var installationResources = []string{
+	"build hadir:dev", "network hadir_cluster", "network hadir_front",
+	"port 0.0.0.0:8080", "port 0.0.0.0:8443", "port 127.0.0.1:3000", "port 127.0.0.1:8090", "port 127.0.0.1:9090",
+	"volume hadir_grafana", "volume hadir_mysql", "volume hadir_node-1", "volume hadir_node-2",
+	"volume hadir_node-3", "volume hadir_prometheus", "volume hadir_redis",
+}
+
 func TestInstallationKeepsItsVolumesAndPorts(t *testing.T) {
-	c := newClone(t, currentCompose, "renamed")
-	c.write(".env", releasedEnv)
-	want := []string{
-		"build hadir:dev", "network hadir_cluster", "network hadir_front",
-		"port 0.0.0.0:8080", "port 0.0.0.0:8443", "port 127.0.0.1:3000", "port 127.0.0.1:8090", "port 127.0.0.1:9090",
-		"volume hadir_grafana", "volume hadir_mysql", "volume hadir_node-1", "volume hadir_node-2",
-		"volume hadir_node-3", "volume hadir_prometheus", "volume hadir_redis",
-	}
-	if diff := cmp.Diff(want, c.resolve().resources()); diff != "" {
+	c := newClone(t, "renamed").installation(file(t, settingsFile+".example"))
+	c.write(".env", "COMPOSE_PROJECT_NAME=my-demo\n")
+	if diff := cmp.Diff(installationResources, c.resolve().resources()); diff != "" {
 		t.Errorf("resources (-want +got):\n%s", diff)
 	}
 }
 
-func TestEnvSelectsTheInstallationWithItsOverrideFile(t *testing.T) {
+func TestOverrideFileOfTheManualAppliesToTheInstallation(t *testing.T) {
 	_, override, _ := strings.Cut(file(t, "docs/operate/compose.md"), "```yaml\n")
 	override, _, _ = strings.Cut(override, "```")
-	type model struct{ Name, Services, Volumes, Networks, Secrets any }
+	c := newClone(t, "hadir").installation(releasedEnv)
+	c.write("deploy/installation.override.yml", override)
 
-	for _, version := range []string{currentCompose, legacyCompose} {
-		t.Run(version, func(t *testing.T) {
-			c := newClone(t, version, "hadir")
-			c.write(".env", "COMPOSE_PROJECT_NAME=smp1\nHADIR_SECRETS=/etc/smp1/secrets\n")
-			c.write("docker-compose.override.yml", override)
-			files := []string{"-f", "docker-compose.yml", "-f", "docker-compose.override.yml"}
-
-			var got, want model
-			text := c.run(configWithProfiles...)
-			must(t, yaml.Unmarshal([]byte(text), &got))
-			must(t, yaml.Unmarshal([]byte(c.run(slices.Concat(files, configWithProfiles)...)), &want))
-			if diff := cmp.Diff(want, got); diff != "" {
-				t.Errorf("project (-named files +default files):\n%s", diff)
-			}
-			if !strings.Contains(text, "HADIR_WEBHOOK_FILE") || strings.Contains(text, "demo") {
-				t.Errorf("the project lacks the override, or has a part of the demo:\n%s", text)
-			}
-		})
+	services := c.resolve().Services
+	for _, node := range nodes {
+		if got := services[node].Environment; got["HADIR_WEBHOOK_FILE"] == "" || got["HADIR_NODE_ID"] != node {
+			t.Errorf("%s lacks the override or its own settings: %v", node, got)
+		}
 	}
 }
 
 func TestOneSettingLetsTheNodesReachAGateway(t *testing.T) {
-	for _, version := range []string{currentCompose, legacyCompose} {
-		t.Run(version, func(t *testing.T) {
-			c := newClone(t, version, "hadir")
-			for setting, want := range map[string]bool{"": true, "HADIR_NET_INTERNAL=false\n": false} {
-				c.write(".env", releasedEnv+setting)
-				var p struct {
-					Networks map[string]struct{ Internal bool }
-				}
-				must(t, yaml.Unmarshal([]byte(c.run("config")), &p))
-				if got := p.Networks["cluster"].Internal; got != want {
-					t.Errorf("with %q the network is internal: %t, want %t", setting, got, want)
-				}
-			}
-		})
+	for setting, want := range map[string]bool{"": true, "HADIR_NET_INTERNAL=false\n": false} {
+		p := newClone(t, "hadir").installation(releasedEnv + setting).resolve()
+		if got := p.Networks["cluster"].Internal; got != want {
+			t.Errorf("with %q the network is internal: %t, want %t", setting, got, want)
+		}
 	}
 }
 
-func TestLegacyVersionPointsToTheDemosFolder(t *testing.T) {
-	c := newClone(t, legacyCompose, "hadir")
-	if out := c.try("config"); !strings.Contains(out, "cd "+demoFolder) {
-		t.Errorf("without .env: %s", out)
-	}
-	if out := c.inDemoFolder().run("config"); !strings.Contains(out, "127.0.0.1:8080:8088") {
-		t.Errorf("the demo is not bound to loopback:\n%s", out)
+func TestBothProjectsLoadWithoutAWarning(t *testing.T) {
+	demo := newClone(t, "hadir")
+	for _, c := range []*composeClone{demo, demo.installation(releasedEnv)} {
+		out, err := c.command(slices.Concat([]string{"sh", "-c", `"$@" config --quiet 2>&1`, "sh"}, c.compose)...)
+		must(t, err)
+		if out != "" {
+			t.Errorf("%s prints:\n%s", c.compose, out)
+		}
 	}
 }

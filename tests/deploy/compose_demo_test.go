@@ -117,7 +117,7 @@ func (p serversPage) read(selector, pattern string) (text string) {
 func card(node, role string) string { return fmt.Sprintf("[data-end=%s][data-role=%s] ", node, role) }
 
 func TestComposeDemoLosesNothingWhenContainersFail(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	admin := s.startDemo(s.demoURL)
 	before, err := api.Client{HTTP: admin.http, Base: admin.base, Token: admin.token}.Cluster(t.Context())
 	must(t, err)
@@ -197,7 +197,7 @@ func finishMorning(t *testing.T, admin *client) (r demo.Report) {
 }
 
 func TestComposeDemoKeepsItsDataUntilItsVolumesAreRemoved(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	decision := s.startDemo(s.demoURL).acceptedCheckIn()
 
 	s.run("down")
@@ -210,7 +210,7 @@ func TestComposeDemoKeepsItsDataUntilItsVolumesAreRemoved(t *testing.T) {
 }
 
 func TestComposeDemoPassesChaos(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	must(t, os.Mkdir(filepath.Join(s.dir, "chaos-report"), 0o755)) // The engine would create it for root.
 	s.startDemo(s.demoURL)
 	out := s.run("--profile", "chaos", "run", "--rm", "-T", "chaos", "--duration", "30s")
@@ -222,9 +222,14 @@ func TestComposeDemoPassesChaos(t *testing.T) {
 
 // TestComposeTourOfTheREADME runs the commands of the tour, and compares their output with the README's.
 func TestComposeTourOfTheREADME(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	needs.Programs(t, "docker", "curl")
 	s.startDemo(s.demoURL)
+	for line := range strings.Lines(s.run("logs", "demo", "node-1", "node-2", "node-3", "nginx")) {
+		if strings.Contains(strings.ToLower(line), "warn") {
+			t.Errorf("the demo starts with a warning: %s", line)
+		}
+	}
 
 	_, tour, _ := strings.Cut(file(t, "README.md"), "\n## A short tour\n")
 	tour, _, _ = strings.Cut(tour, "\n## ")
@@ -266,51 +271,43 @@ func TestComposeTourOfTheREADME(t *testing.T) {
 	})
 }
 
-// TestComposeDemoLeavesAnInstallationAlone makes an installation after the demo, loses its .env while it runs, and
-// uses the most destructive commands of the demo.
+// TestComposeDemoLeavesAnInstallationAlone uses the most destructive commands of the demo beside an installation. Then
+// it repeats them while the installation's settings are in .env, as in 0.8.0.
 func TestComposeDemoLeavesAnInstallationAlone(t *testing.T) {
-	for _, version := range []string{currentCompose, legacyCompose} {
-		t.Run(version, func(t *testing.T) {
-			s := newProject(t, version)
-			demoClone := s.composeClone
-			if version == legacyCompose {
-				demoClone = s.demo
-			}
-			demoClone.startDemo(s.demoURL)
-			s.install()
-			s.run("up", "-d", "--no-build")
-			s.healthy(services...)
-			admin := s.client()
-			demoLogin := map[string]string{"email": sample.Admin().Email, "password": sample.Admin().Password}
-			admin.wantStatus(http.StatusUnauthorized, "POST", "/api/v1/session", demoLogin)
-			admin.wantStatus(http.StatusNotFound, "GET", "/api/v1/demo/accounts", nil)
-			admin.signIn("admin@hadir.example", s.password)
-			decision := admin.acceptedCheckIn()
-			const state = "{{.State.Status}} {{.State.StartedAt}}"
-			inspect := append([]string{"inspect", "-f", state}, s.containers(services...)...)
-			before := docker(t, inspect...)
+	s := newProject(t)
+	s.install()
+	s.mustMake("up")
+	admin := s.client()
+	demoLogin := map[string]string{"email": sample.Admin().Email, "password": sample.Admin().Password}
+	admin.wantStatus(http.StatusUnauthorized, "POST", "/api/v1/session", demoLogin)
+	admin.wantStatus(http.StatusNotFound, "GET", "/api/v1/demo/accounts", nil)
+	admin.signIn("admin@hadir.example", s.password)
+	decision := admin.acceptedCheckIn()
+	const state = "{{.State.Status}} {{.State.StartedAt}}"
+	inspect := append([]string{"inspect", "-f", state}, s.containers(services...)...)
+	before := docker(t, inspect...)
 
-			settings := s.read(".env")
-			t.Cleanup(func() { s.write(".env", settings) })
-			must(t, os.Remove(filepath.Join(s.dir, ".env")))
-			demoClone.startDemo(s.demoURL).wantStatus(http.StatusNotFound, "GET", decision, nil)
-			s.try("kill", "node-1") // docker-compose 1.29 refuses both commands.
-			s.try("down", "-v", "--remove-orphans")
+	s.demo.startDemo(s.demoURL).wantStatus(http.StatusNotFound, "GET", decision, nil)
+	s.demo.run("kill", "node-1")
+	s.demo.run("down", "-v", "--remove-orphans")
 
-			s.write(".env", settings)
-			s.try("-p", s.project+"-demo", "down", "-v") // The demo prints this command.
-			s.run("up", "-d", "--no-build")
-			if after := docker(t, inspect...); after != before {
-				t.Errorf("the containers of the installation were\n%s\nand are\n%s", before, after)
-			}
-			admin.wantStatus(http.StatusOK, "GET", decision, nil)
-		})
+	released := filepath.Join(s.dir, ".env")
+	must(t, os.Rename(filepath.Join(s.dir, settingsFile), released))
+	refusal := s.demo.try("up", "-d", "--no-build")
+	after := docker(t, inspect...)
+	t.Log(s.demo.try("down", "-v", "--remove-orphans"))
+	must(t, os.Rename(released, filepath.Join(s.dir, settingsFile)))
+	if after != before || !strings.Contains(refusal, "upgrade step") {
+		t.Errorf("the containers of the installation were\n%s\nand are\n%s\nafter: %s", before, after, refusal)
 	}
+
+	s.mustMake("up")
+	admin.wantStatus(http.StatusOK, "GET", decision, nil)
 }
 
-// After the loss of .env, Compose merges the override file of the installation into the demo.
+// Compose merges the override file of an installation of 0.8.0 into the demo, until the file is moved.
 func TestComposeDemoIsSafeWithTheOverrideFileOfAnInstallation(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	const override = "docker-compose.override.yml"
 	s.write(override, fmt.Sprintf(`services: {nginx: {ports: ["127.0.0.1:%d:8080"]}}`, s.port))
 	s.startDemo(s.demoURL)

@@ -33,41 +33,37 @@ func (s *composeProject) network(service string) string {
 }
 
 func TestComposeSurvivesChangedSettingsWithMonitoring(t *testing.T) {
-	for _, version := range []string{currentCompose, legacyCompose} {
-		t.Run(version, func(t *testing.T) {
-			s := newProject(t, version)
-			must(t, checkImages(serviceImages(t, "docker-compose.yml")...))
-			s.makePrivate()
-			s.install()
-			port, err := ports.Free(2)
-			must(t, err)
-			settings := fmt.Sprintf("HADIR_PROMETHEUS_PORT=%d\nHADIR_GRAFANA_PORT=%d\n", port, port+1)
-			s.write(".env", s.read(".env")+settings)
+	s := newProject(t)
+	must(t, checkImages(serviceImages(t, installationFile)...))
+	s.makePrivate()
+	s.install()
+	port, err := ports.Free(2)
+	must(t, err)
+	settings := fmt.Sprintf("HADIR_PROMETHEUS_PORT=%d\nHADIR_GRAFANA_PORT=%d\n", port, port+1)
+	s.write(settingsFile, s.read(settingsFile)+settings)
 
-			s.mustMake("up")
-			s.run("--profile", "observe", "up", "-d", "--no-build")
-			admin := s.client()
-			admin.signIn("admin@hadir.example", s.password)
-			decision := admin.acceptedCheckIn()
+	s.mustMake("up")
+	s.run("--profile", "observe", "up", "-d", "--no-build")
+	admin := s.client()
+	admin.signIn("admin@hadir.example", s.password)
+	decision := admin.acceptedCheckIn()
 
-			// The demo of this project does not run, so its addresses are free.
-			moved := strings.Replace(s.read(".env"), "HADIR_NET="+s.net, "HADIR_NET="+s.demoNet, 1)
-			s.write(".env", moved+"HADIR_NET_INTERNAL=false\nHADIR_NODE_MEMORY=600M\nHADIR_RAFT_MULTIPLIER=2\n")
-			s.mustMake("down", "up")
-			s.healthy("prometheus", "grafana")
-			admin.wantStatus(http.StatusOK, "GET", decision, nil)
-			s.awaitExport()
-			for _, service := range []string{"nginx", "prometheus", "grafana"} {
-				if got := s.network(service); got != s.project+"_front" {
-					t.Errorf("the first network of %s is %s, which is internal", service, got)
-				}
-			}
-		})
+	// The demo of this project does not run, so its addresses are free.
+	moved := strings.Replace(s.read(settingsFile), "HADIR_NET="+s.net, "HADIR_NET="+s.demoNet, 1)
+	s.write(settingsFile, moved+"HADIR_NET_INTERNAL=false\nHADIR_NODE_MEMORY=600M\nHADIR_RAFT_MULTIPLIER=2\n")
+	s.mustMake("down", "up")
+	s.healthy("prometheus", "grafana")
+	admin.wantStatus(http.StatusOK, "GET", decision, nil)
+	s.awaitExport()
+	for _, service := range []string{"nginx", "prometheus", "grafana"} {
+		if got := s.network(service); got != s.project+"_front" {
+			t.Errorf("the first network of %s is %s, which is internal", service, got)
+		}
 	}
 }
 
 func TestComposeUpNamesTheRemedyForALostAddress(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	s.install()
 	s.mustMake("up")
 	for _, verb := range []string{"disconnect", "connect"} {
@@ -84,7 +80,7 @@ func TestComposeUpNamesTheRemedyForALostAddress(t *testing.T) {
 }
 
 func TestComposeDemoRepairsADisconnectedNode(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	s.startDemo(s.demoURL)
 	p := openServersPage(t, s.demoURL)
 	disconnect := func(verbs ...string) (node string) {
@@ -114,7 +110,7 @@ func TestComposeDemoRepairsADisconnectedNode(t *testing.T) {
 }
 
 func TestComposeDemoStartsInAPrivateCloneAfterAnInterruptedSetupOfMySQL(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	s.makePrivate()
 	s.run("up", "-d", "--no-build", "mysql")
 	mysql := s.containers("mysql")[0]
@@ -135,7 +131,7 @@ func TestComposeDemoStartsInAPrivateCloneAfterAnInterruptedSetupOfMySQL(t *testi
 }
 
 func TestComposeDemoStartsWhileMySQLIsDown(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	s.write("docker-compose.override.yml", `services: {mysql: {command: ["false"]}}`)
 	s.startDemo(s.demoURL).acceptedCheckIn()
 	eventually(t, func() error {

@@ -8,6 +8,7 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"io/fs"
 	"net/http"
 	"os"
 	"os/exec"
@@ -22,28 +23,23 @@ import (
 	"github.com/hadir-school/hadir/tests/ports"
 )
 
-// The versions of Compose that the manual names, as requirements of package needs.
 const (
-	currentCompose = "compose"
-	legacyCompose  = "compose-1.29"
+	demoComposeFile  = "docker-compose.yml"
+	installationFile = "deploy/installation.yml"
+	settingsFile     = "deploy/installation.env"
 )
 
-const (
-	demoFolder      = "deploy/hadir-demo"
-	demoComposeFile = demoFolder + "/docker-compose.yml"
-)
-
-// findCompose returns the command of a version of Compose. HADIR_TEST_COMPOSE names a binary outside the PATH.
-func findCompose(t *testing.T, version string) []string {
+// findCompose returns the command of Compose 2 or later. HADIR_TEST_COMPOSE names a binary outside the PATH.
+func findCompose(t *testing.T) []string {
 	t.Helper()
-	needs.NotShort(t, version)
+	needs.NotShort(t, "compose")
 	for _, command := range [][]string{{os.Getenv("HADIR_TEST_COMPOSE")}, {"docker", "compose"}, {"docker-compose"}} {
 		out, err := exec.Command(command[0], append(command[1:], "version", "--short")...).Output()
-		if err == nil && bytes.HasPrefix(out, []byte("1.")) == (version == legacyCompose) {
+		if err == nil && !bytes.HasPrefix(out, []byte("1.")) {
 			return command
 		}
 	}
-	needs.Check(t, version, errors.New("this version of Compose is not installed"))
+	needs.Check(t, "compose", errors.New("a current Compose is not installed"))
 	return nil
 }
 
@@ -55,11 +51,12 @@ type composeClone struct {
 	env     []string
 }
 
-// newClone returns a clone that is used with a version of Compose.
-func newClone(t *testing.T, version, name string) *composeClone {
+// newClone returns a clone in which Compose addresses the demo.
+func newClone(t *testing.T, name string) *composeClone {
 	t.Helper()
 	c := copyClone(t, name)
-	c.compose = findCompose(t, version)
+	c.compose = findCompose(t)
+	c.env = append(c.env, "COMPOSE="+strings.Join(c.compose, " "))
 	return c
 }
 
@@ -68,17 +65,26 @@ func copyClone(t *testing.T, name string) *composeClone {
 	t.Helper()
 	c := &composeClone{t: t, dir: filepath.Join(t.TempDir(), "Tugas Akhir é", name)}
 	c.env = slices.DeleteFunc(os.Environ(), func(v string) bool {
-		return strings.HasPrefix(v, "HADIR_") || strings.HasPrefix(v, "COMPOSE_") || strings.HasPrefix(v, "MAKE")
+		return strings.HasPrefix(v, "HADIR_") || strings.HasPrefix(v, "COMPOSE") || strings.HasPrefix(v, "MAKE")
 	})
-	must(t, os.CopyFS(filepath.Join(c.dir, "deploy"), os.DirFS(filepath.Join(root, "deploy"))))
+	must(t, os.CopyFS(filepath.Join(c.dir, "deploy"), filesOfGit{os.DirFS(filepath.Join(root, "deploy"))}))
 	for _, name := range []string{
-		"compose.yaml", "docker-compose.yml", ".env.example", "Dockerfile",
-		"Makefile", "tests/tests.mk", "tests/tools/checks.mk", "tests/bench/bench.mk",
+		demoComposeFile, "Dockerfile", "Makefile", "tests/tests.mk", "tests/tools/checks.mk", "tests/bench/bench.mk",
 	} {
 		must(t, os.MkdirAll(filepath.Join(c.dir, filepath.Dir(name)), 0o700))
 		c.write(name, file(t, name))
 	}
 	return c
+}
+
+// filesOfGit hides the settings of an installation that runs in the developer's own clone.
+type filesOfGit struct{ fs.FS }
+
+func (f filesOfGit) ReadDir(name string) ([]fs.DirEntry, error) {
+	entries, err := fs.ReadDir(f.FS, name)
+	return slices.DeleteFunc(entries, func(e fs.DirEntry) bool {
+		return e.Name() == "installation.env" || e.Name() == "installation.override.yml"
+	}), err
 }
 
 func must(t *testing.T, err error) {
@@ -100,9 +106,11 @@ func (c *composeClone) write(name, text string) {
 	must(c.t, os.WriteFile(filepath.Join(c.dir, name), []byte(text), 0o600))
 }
 
-// inDemoFolder returns the clone with the demo's folder as the working directory.
-func (c *composeClone) inDemoFolder() *composeClone {
-	return &composeClone{t: c.t, dir: filepath.Join(c.dir, demoFolder), compose: c.compose, env: slices.Clone(c.env)}
+// installation writes the settings of an installation, and returns the clone with that installation's Compose command.
+func (c *composeClone) installation(settings string) *composeClone {
+	c.t.Helper()
+	c.write(settingsFile, settings)
+	return &composeClone{t: c.t, dir: c.dir, compose: []string{"deploy/compose.sh"}, env: slices.Clone(c.env)}
 }
 
 // command runs a command in the clone, and returns its standard output. An error contains both outputs.
@@ -118,9 +126,9 @@ func (c *composeClone) command(args ...string) (string, error) {
 	return string(out), nil
 }
 
-// make runs targets of the Makefile with the clone's Compose.
+// make runs targets of the Makefile.
 func (c *composeClone) make(args ...string) (string, error) {
-	return c.command(append([]string{"make", "COMPOSE='" + strings.Join(c.compose, "' '") + "'"}, args...)...)
+	return c.command(append([]string{"make"}, args...)...)
 }
 
 // try runs Compose, and returns its output or the text of its error.
@@ -154,7 +162,7 @@ func (c *composeClone) removeAtEnd() {
 type composeProject struct {
 	*composeClone
 	port    int           // the first of four
-	demo    *composeClone // addresses the demo, whatever .env says
+	demo    *composeClone // addresses the demo, also after install
 	demoURL string
 	demoNet string
 
@@ -179,7 +187,7 @@ func checkImages(images ...string) error {
 	return nil
 }
 
-func newProject(t *testing.T, version string) *composeProject {
+func newProject(t *testing.T) *composeProject {
 	t.Helper()
 	if !needs.Required("docker") {
 		t.Skip("make test-compose runs it, where a container engine runs")
@@ -192,28 +200,28 @@ func newProject(t *testing.T, version string) *composeProject {
 	name := fmt.Sprintf("hadir-test-%d", os.Getpid())
 	subnet := 96 + os.Getpid()%128 // Most likely no other project uses it, or the next one.
 	s := &composeProject{
-		composeClone: newClone(t, version, name), project: name, port: port, net: fmt.Sprint("172.30.", subnet),
+		composeClone: newClone(t, name), project: name, port: port, net: fmt.Sprint("172.30.", subnet),
 		url: "https://" + ports.Loopback(port+1), iclock: "http://" + ports.Loopback(port+2),
 		demoURL: "http://" + ports.Loopback(port+3), demoNet: fmt.Sprint("172.30.", subnet+1),
 	}
-	s.write("compose.yaml", strings.Replace(s.read("compose.yaml"), "name: hadir", "name: "+name, 1))
+	s.write(demoComposeFile, strings.Replace(s.read(demoComposeFile), "name: hadir", "name: "+name, 1))
 	s.env = append(s.env, "HADIR_DEMO_IMAGE="+image(), "HADIR_DEMO_HISTORY=2",
 		fmt.Sprint("HADIR_DEMO_PORT=", port+3), "HADIR_DEMO_NET="+s.demoNet)
 
-	s.demo = s.inDemoFolder()
-	s.demo.env = append(s.demo.env, "COMPOSE_PROJECT_NAME="+name+"-demo")
+	s.demo = s.composeClone
 	s.demo.removeAtEnd()
 	return s
 }
 
-// install does what make secrets does. It starts no container.
+// install does what make secrets does, and directs all later Compose commands at the installation. It starts no
+// container.
 func (s *composeProject) install() {
 	s.t.Helper()
 	_, err := s.command("env", "HADIR="+program(s.t), "sh", "deploy/secrets.sh", "localhost", "127.0.0.1")
 	must(s.t, err)
 	const settings = "COMPOSE_PROJECT_NAME=%s\nHADIR_SECRETS=./secrets\nHADIR_IMAGE=%s\nHADIR_NET=%s\n" +
 		"HADIR_BIND=127.0.0.1\nHADIR_HTTP_PORT=%d\nHADIR_HTTPS_PORT=%d\nHADIR_MACHINE_PORT=%d\n"
-	s.write(".env", fmt.Sprintf(settings, s.project, image(), s.net, s.port, s.port+1, s.port+2))
+	s.composeClone = s.installation(fmt.Sprintf(settings, s.project, image(), s.net, s.port, s.port+1, s.port+2))
 
 	s.tls = &tls.Config{RootCAs: x509.NewCertPool()}
 	s.tls.RootCAs.AppendCertsFromPEM([]byte(s.read("secrets/tls/ca.crt")))
@@ -233,11 +241,7 @@ func eventually(t *testing.T, check func() error) {
 func (s *composeProject) containers(services ...string) (ids []string) {
 	s.t.Helper()
 	for _, name := range services {
-		id := strings.TrimSpace(s.run("ps", "-q", name))
-		if id == "" { // Compose v2 lists stopped containers only with -a
-			id = strings.TrimSpace(s.run("ps", "-aq", name))
-		}
-		ids = append(ids, id)
+		ids = append(ids, strings.TrimSpace(s.run("ps", "-aq", name)))
 	}
 	return ids
 }

@@ -29,7 +29,7 @@ func (c *client) awaitText(path, want string) {
 }
 
 func TestComposeDemoShowsTheFiveDemonstrations(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	admin := s.startDemo(s.demoURL)
 	s.startButtons(admin)
 	for _, cut := range []replicas.Role{replicas.Follower, replicas.Leader} {
@@ -44,7 +44,7 @@ func TestComposeDemoShowsTheFiveDemonstrations(t *testing.T) {
 }
 
 func TestComposeDemoCutsANodeOffWithoutTheSocket(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	admin := s.startDemo(s.demoURL)
 	p, err := replicas.Open(t.Context(), newDesktop(t), s.demoURL)
 	must(t, err)
@@ -58,7 +58,7 @@ func TestComposeDemoCutsANodeOffWithoutTheSocket(t *testing.T) {
 }
 
 func TestComposeDemoOffersStartAfterAllNodesAreKilled(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	admin := s.startDemo(s.demoURL)
 	admin.wantStatus(http.StatusOK, "GET", "/demo/morning", nil) // The demo now remembers this session.
 	p := openServersPage(t, s.demoURL)

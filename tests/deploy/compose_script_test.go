@@ -27,15 +27,14 @@ func newFakeInstallation(t *testing.T, cases string) *composeClone {
 	t.Helper()
 	needs.Programs(t, "make", "make")
 	c := copyClone(t, "hadir")
-	c.write(".env", releasedEnv)
+	c.write(settingsFile, releasedEnv)
 	c.write("responses", "case \"$*\" in\n"+cases+"\nesac\n")
 
 	programs := t.TempDir()
 	for _, name := range []string{"docker", "compose"} {
 		must(t, os.WriteFile(filepath.Join(programs, name), []byte(fakeProgram), 0o700))
 	}
-	c.compose = []string{"compose"}
-	c.env = append(c.env, "PATH="+programs+":"+os.Getenv("PATH"), "HADIR_UP_WAIT=0")
+	c.env = append(c.env, "COMPOSE=compose", "PATH="+programs+":"+os.Getenv("PATH"), "HADIR_UP_WAIT=0")
 	return c
 }
 
@@ -47,7 +46,7 @@ func TestUpNamesEachErrorAndItsRemedy(t *testing.T) {
 	}{
 		{"node-2 hadir connections", "hadir: " + noRoute, []string{"node-2: " + noRoute, "make down up"}},
 		{"node-3 hadir health", "hadir: /readyz returned 503", []string{"node-3: /readyz", "make down up"}},
-		{"nginx wget", "", []string{"nginx: it does not respond", "compose logs"}},
+		{"nginx wget", "", []string{"nginx: it does not respond", "deploy/compose.sh logs"}},
 		{"hadir connections", "Error 1045 (28000): Access denied", []string{"node-1: Error", "empty volume"}},
 		{"hadir connections", "hadir: unexpected argument connections", []string{"make docker"}},
 		{"up -d", "network has active endpoints", []string{"active endpoints", "make down up"}},
@@ -68,7 +67,7 @@ func TestUpNamesEachErrorAndItsRemedy(t *testing.T) {
 
 func TestUpWaitsForAServiceThatIsStarting(t *testing.T) {
 	c := newFakeInstallation(t, `*connections) [ -e started ] || { touch started; exit 1; } ;;
-"port nginx 8443") echo 0.0.0.0:8443 ;;`)
+*"port nginx 8443") echo 0.0.0.0:8443 ;;`)
 	c.env = append(c.env, "HADIR_UP_WAIT=600")
 	out, err := c.make("up")
 	must(t, err)
@@ -90,13 +89,13 @@ func TestRunningMonitoringStaysOnUnlessItIsSwitchedOff(t *testing.T) {
 		"never started":          {"", "", ""},
 	} {
 		c := newFakeInstallation(t, tc.responses)
-		c.write(".env", releasedEnv+tc.setting)
+		c.write(settingsFile, releasedEnv+tc.setting)
 		_, err := c.make("down", "up")
 		must(t, err)
-		if got := c.read(".env"); got != releasedEnv+tc.want {
-			t.Errorf("%s: .env = %q, want %q", name, got, releasedEnv+tc.want)
+		if got := c.read(settingsFile); got != releasedEnv+tc.want {
+			t.Errorf("%s: settings = %q, want %q", name, got, releasedEnv+tc.want)
 		}
-		if calls := c.read("calls"); !strings.Contains(calls, "compose --profile * down --remove-orphans\n") {
+		if calls := c.read("calls"); !strings.Contains(calls, ".yml --profile * down --remove-orphans\n") {
 			t.Errorf("%s: make down leaves containers of a profile:\n%s", name, calls)
 		}
 	}
@@ -104,7 +103,7 @@ func TestRunningMonitoringStaysOnUnlessItIsSwitchedOff(t *testing.T) {
 
 func TestUpMakesOnlyTheMountedFilesOfAPrivateCloneReadable(t *testing.T) {
 	c := newFakeInstallation(t, "")
-	for _, command := range [][]string{{"chmod", "-R", "go=", "."}, {"make", "up", "COMPOSE=compose"}} {
+	for _, command := range [][]string{{"chmod", "-R", "go=", "."}, {"make", "up"}} {
 		_, err := c.command(command...)
 		must(t, err)
 	}
@@ -149,18 +148,14 @@ func TestNodesCanWriteToABackupFolderThatOthersCannotEnter(t *testing.T) {
 			t.Errorf("%s mounts %q, want %q", node, s.Volumes, mount)
 		}
 	}
-
-	for _, version := range []string{currentCompose, legacyCompose} {
-		t.Run(version, func(t *testing.T) { wantBackupFolders(t, findCompose(t, version)) })
-	}
 }
 
-// wantBackupFolders checks that make creates the folder that a real Compose reads from .env.
-func wantBackupFolders(t *testing.T, command []string) {
-	t.Helper()
+// Only a real Compose can tell which folder a setting means.
+func TestMakeCreatesTheBackupFolderThatComposeMounts(t *testing.T) {
+	command := findCompose(t)
 	program, err := exec.LookPath(command[0])
 	must(t, err)
-	config := fmt.Sprintf("config) exec '%s' %s config ;;\n", program, strings.Join(command[1:], " "))
+	config := fmt.Sprintf("*' config') exec '%s' %s \"$@\" ;;\n", program, strings.Join(command[1:], " "))
 
 	long := strings.Repeat("a long name ", 9) + "that is folded"
 	for _, tc := range []struct{ target, setting, dir string }{
@@ -169,8 +164,8 @@ func wantBackupFolders(t *testing.T, command []string) {
 		{"up", "HADIR_BACKUPS=~/backups # on the other disk", "home/backups"},
 		{"up", "HADIR_BACKUPS='./" + long + "'", long},
 	} {
-		c := newFakeInstallation(t, config+`"config --services") echo mysql ;;`)
-		c.write(".env", releasedEnv+tc.setting+"\n")
+		c := newFakeInstallation(t, config+`*"config --services") echo mysql ;;`)
+		c.write(settingsFile, releasedEnv+tc.setting+"\n")
 		// Docker looks for the plugin of Compose below the real home.
 		plugins := cmp.Or(os.Getenv("DOCKER_CONFIG"), filepath.Join(os.Getenv("HOME"), ".docker"))
 		c.env = append(c.env, "HOME="+filepath.Join(c.dir, "home"), "DOCKER_CONFIG="+plugins)
@@ -186,14 +181,29 @@ func wantBackupFolders(t *testing.T, command []string) {
 	}
 }
 
+func TestMakeNamesWhatIsMissing(t *testing.T) {
+	c := newFakeInstallation(t, `"version --short") echo 1.29.2 ;;`)
+	if _, err := c.make("up"); err == nil || !strings.Contains(err.Error(), "install the Compose plugin") {
+		t.Errorf("with Compose 1.29: %v", err)
+	}
+
+	must(t, os.Remove(filepath.Join(c.dir, settingsFile)))
+	if _, err := c.make("down"); err == nil || !strings.Contains(err.Error(), "run make secrets") {
+		t.Errorf("without settings: %v", err)
+	}
+	if calls := c.read("calls"); calls != "compose version --short\n" {
+		t.Errorf("calls:\n%s", calls)
+	}
+}
+
 func TestPullGetsEveryImageThatIsNotBuiltHere(t *testing.T) {
-	c := newFakeInstallation(t, `"config --services") printf '%s\n' mysql node-1 node-2 nginx grafana ;;`)
+	c := newFakeInstallation(t, `*"config --services") printf '%s\n' mysql node-1 node-2 nginx grafana ;;`)
 	_, err := c.make("pull")
 	must(t, err)
 
 	want := "docker pull " + strings.Join(baseImages(t), "\ndocker pull ") + "\n"
 	calls := c.read("calls")
-	if !strings.Contains(calls, want) || !strings.HasSuffix(calls, "compose pull mysql nginx grafana\n") {
+	if !strings.Contains(calls, want) || !strings.HasSuffix(calls, ".yml pull mysql nginx grafana\n") {
 		t.Errorf("calls:\n%s", calls)
 	}
 }

@@ -22,7 +22,7 @@ import (
 // in turn, then all nodes at once, and restarts the nodes one after the other. Then it stops and
 // starts the project. Every node must have every check-in.
 func TestComposeLosesNothing(t *testing.T) {
-	s := newProject(t, currentCompose)
+	s := newProject(t)
 	s.install()
 	start := time.Now()
 	s.run("up", "-d", "--no-build")

@@ -22,7 +22,7 @@ import (
 
 // TestEveryFileParses parses every JSON and YAML file of the deployment.
 func TestEveryFileParses(t *testing.T) {
-	paths := []string{filepath.Join(root, "docker-compose.yml"), filepath.Join(root, "compose.yaml")}
+	paths := []string{filepath.Join(root, demoComposeFile)}
 	err := filepath.WalkDir(filepath.Join(root, "deploy"), func(path string, d fs.DirEntry, err error) error {
 		if err == nil && !d.IsDir() {
 			paths = append(paths, path)

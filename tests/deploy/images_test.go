@@ -36,7 +36,7 @@ func serviceImages(t *testing.T, name string) []string {
 
 // A release reviews the images in that list, so an unlisted image would never be updated.
 func TestDependenciesListEveryImage(t *testing.T) {
-	used := slices.Concat(baseImages(t), serviceImages(t, "docker-compose.yml"), serviceImages(t, demoComposeFile))
+	used := slices.Concat(baseImages(t), serviceImages(t, installationFile), serviceImages(t, demoComposeFile))
 	slices.Sort(used)
 	listed := submatches(t, "(?m)^\\| `([^`]+:[^`]+)` \\|", "docs/develop/dependencies.md")
 	slices.Sort(listed)

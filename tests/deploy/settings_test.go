@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/tests/needs"
 )
 
-// composeFile has the checked settings of docker-compose.yml.
+// composeFile has the checked settings of installation.yml.
 type composeFile struct {
 	Services map[string]struct {
 		Image       string
@@ -48,7 +48,7 @@ type composeFile struct {
 
 func compose(t *testing.T) (c composeFile) {
 	t.Helper()
-	if err := yaml.Unmarshal([]byte(file(t, "docker-compose.yml")), &c); err != nil {
+	if err := yaml.Unmarshal([]byte(file(t, installationFile)), &c); err != nil {
 		t.Fatal(err)
 	}
 	return c
@@ -114,13 +114,8 @@ func TestNodesAllowPrometheusToReadMetrics(t *testing.T) {
 // TestSecretsAreCreatedOnce runs deploy/secrets.sh repeatedly. It must create every secret of the
 // Compose file, with different values in each directory, and must keep existing ones.
 func TestSecretsAreCreatedOnce(t *testing.T) {
-	needs.Programs(t, "shell", "sh", "cp")
-	dir := t.TempDir()
-	for _, name := range []string{".env.example", "deploy"} {
-		if out, err := exec.Command("cp", "-r", filepath.Join(root, name), dir).CombinedOutput(); err != nil {
-			t.Fatalf("%v\n%s", err, out)
-		}
-	}
+	needs.Programs(t, "shell", "sh")
+	dir := copyClone(t, "hadir").dir
 	createSecrets := func(folder string) map[string]string {
 		run := exec.Command("sh", filepath.Join(dir, "deploy/secrets.sh"), "absen.lan")
 		run.Env = append(os.Environ(), "HADIR="+program(t), "HADIR_SECRETS="+filepath.Join(dir, folder))
@@ -194,23 +189,23 @@ func TestEverySettingExists(t *testing.T) {
 			}
 		}
 	}
-	// The Compose file and .env.example have the same variables.
+	// The Compose file and installation.env.example have the same variables.
 	used, offered := make(map[string]bool), make(map[string]bool)
-	for _, m := range regexp.MustCompile(`\$\{([A-Z_]+)`).FindAllStringSubmatch(file(t, "docker-compose.yml"), -1) {
+	for _, m := range regexp.MustCompile(`\$\{([A-Z_]+)`).FindAllStringSubmatch(file(t, installationFile), -1) {
 		used[m[1]] = true
 	}
-	for _, m := range regexp.MustCompile(`(?m)^#?([A-Z_]+)=`).FindAllStringSubmatch(file(t, ".env.example"), -1) {
+	for _, m := range regexp.MustCompile(`(?m)^#?([A-Z_]+)=`).FindAllStringSubmatch(file(t, settingsFile+".example"), -1) {
 		offered[m[1]] = true
 	}
 	for v := range offered {
 		if !used[v] && v != "COMPOSE_PROFILES" { // Compose itself reads this one.
-			t.Errorf(".env.example has %s, which docker-compose.yml does not read", v)
+			t.Errorf("installation.env.example has %s, which installation.yml does not read", v)
 		}
 	}
 	for v := range used {
 		// make docker sets these two.
 		if !offered[v] && v != "HADIR_VERSION" && v != "HADIR_COMMIT" {
-			t.Errorf("docker-compose.yml reads %s, which is not in .env.example", v)
+			t.Errorf("installation.yml reads %s, which is not in installation.env.example", v)
 		}
 	}
 }

@@ -20,7 +20,7 @@ import (
 // requestTimeout exceeds the longest timeout of nginx for a page, so nginx decides when a response is too late.
 const requestTimeout = 11 * time.Minute
 
-// Site is a school on one node behind nginx. The node has the memory target of docker-compose.yml.
+// Site is a school on one node behind nginx. The node has the memory target of deploy/installation.yml.
 type Site struct {
 	*School
 	Cluster *harness.Cluster

@@ -105,7 +105,7 @@ func (o NginxOptions) writeConfig(ctx context.Context, adapt *strings.Replacer) 
 	}
 	if o.Demo != "" {
 		for _, name := range []string{"http.conf", "routes.conf"} {
-			paths = append(paths, filepath.Join(root, "deploy/hadir-demo", name))
+			paths = append(paths, filepath.Join(root, "deploy/demo", name))
 		}
 	}
 
@@ -113,7 +113,7 @@ func (o NginxOptions) writeConfig(ctx context.Context, adapt *strings.Replacer) 
 		var text []byte
 		name := filepath.Base(path)
 		if o.Demo != "" {
-			script := filepath.Join(root, "deploy/hadir-demo/nginx.sed")
+			script := filepath.Join(root, "deploy/demo/nginx.sed")
 			text, err = exec.CommandContext(ctx, "sed", "-f", script, path).Output()
 		} else {
 			text, err = os.ReadFile(path)
