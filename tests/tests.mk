@@ -111,10 +111,13 @@ test-full: ## Test: run all tests (takes hours; a second run skips those that pa
 test-go-alone: ## Test: run go test -short without root, git history, Node or any other program
 	@tests/tools/go-alone.sh
 
+# make --dry-run executes a recipe that names MAKE directly, and would then start containers.
+BUILD_IMAGE = $(MAKE) --no-print-directory docker
+
 .PHONY: test-compose
 test-compose: $(GOTESTSUM) ## Test: test the image, an installation and the demo under faults (needs a container engine)
 	@if ! docker info >/dev/null 2>&1; then echo "left out: Compose, no container engine runs"; exit; fi; \
-	$(MAKE) --no-print-directory docker; \
+	$(BUILD_IMAGE); \
 	HADIR_IMAGE=$(IMAGE) HADIR_TEST_REQUIRE=docker $(GOTEST) any ./tests/deploy -vet=off -timeout 40m -run Compose
 
 # Each share has its own seed.
