@@ -194,8 +194,8 @@ func TestEverySettingExists(t *testing.T) {
 	for _, m := range regexp.MustCompile(`\$\{([A-Z_]+)`).FindAllStringSubmatch(file(t, installationFile), -1) {
 		used[m[1]] = true
 	}
-	for _, m := range regexp.MustCompile(`(?m)^#?([A-Z_]+)=`).FindAllStringSubmatch(file(t, settingsFile+".example"), -1) {
-		offered[m[1]] = true
+	for _, v := range submatches(t, `(?m)^#?([A-Z_]+)=`, settingsFile+".example") {
+		offered[v] = true
 	}
 	for v := range offered {
 		if !used[v] && v != "COMPOSE_PROFILES" { // Compose itself reads this one.
