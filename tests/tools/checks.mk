@@ -73,7 +73,7 @@ lint: lint-go lint-scripts lint-workflows ## Check: run golangci-lint (with go v
 
 .PHONY: lint-go
 lint-go: $(GOLANGCI)
-	$(GOLANGCI) run $(or $(PKG),./...)
+	$(GOLANGCI) run --allow-serial-runners $(or $(PKG),./...)
 
 .PHONY: lint-workflows
 lint-workflows: $(ACTIONLINT)
