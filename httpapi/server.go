@@ -222,7 +222,7 @@ func (a *API) record(r *auth.Request) {
 	switch {
 	case t.Replayed:
 		row.Why, row.Key = "replayed", t.Key
-	case t.Decided || !recorded[r.Status()]:
+	case t.Decided || (!recorded[r.Status()] && r.Problem != problem.CodeForbidden): // A refusal may be a redirect.
 		return
 	case r.SignInAs != "" && r.Status() == http.StatusUnauthorized:
 		row.Why = "sign_in_failed"

@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/pages/page"
+	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/ui"
@@ -31,6 +32,10 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 		_ = r.Redirect(s.account.SignInURL(r))
 		return
 	}
+	if p.Code == problem.CodeForbidden && followsSavedForm(r) {
+		_ = r.Redirect(paths.First + "?" + r.HTTP.URL.RawQuery)
+		return
+	}
 	if r.Route == nil || isClosed { // The caller is not identified yet, but the navigation depends on the caller.
 		route := page.Get("", access.Browsers, nil)
 		if c, err := s.Auth.Admit(r.Request, &route); err == nil {
@@ -49,4 +54,12 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 		s.Log.Error("cannot render problem", "request", r.ID, "error", err)
 		_ = r.SendText(http.StatusInternalServerError, p.Title()+"\n")
 	}
+}
+
+// followsSavedForm reports whether a request opens the page with a form's success message; see [page.Done]. That page
+// may need another permission than the form, and the user's first page then shows the message instead. For example, a
+// former homeroom teacher saves the roll call of her last day, but may not see the class today.
+func followsSavedForm(r *auth.Request) bool {
+	isPage := r.Route != nil && !r.Route.Part && r.HTTP.Method == http.MethodGet
+	return isPage && r.Route.Path != paths.First && r.HTTP.URL.Query().Has("did")
 }
