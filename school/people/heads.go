@@ -1,10 +1,12 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/internal/unchecked"
@@ -44,12 +46,35 @@ func eachActive(tx *store.ReadTx, visit func(attendance.User)) error {
 }
 
 // Handover passes a group from one teacher to another. Either may be 0 for none. Its other teachers stay.
-type Handover struct{ Group, From, To uint64 }
+type Handover struct {
+	Group, From, To uint64
 
-// HandOver passes groups to other teachers. Each handover takes effect on the day by which most of the group's current
-// members have left, or else today; see [Coming.Since]. On 28 June, if the pupils move up on 12 July, the old teacher
-// keeps the class until 11 July. If a group or a new teacher is unknown, or the teacher is a pupil, it returns an error
-// and changes nothing.
+	// Since is the first day without From and with To. A teacher who was entered by mistake loses all days of the group
+	// if Since is her first day.
+	//
+	// 0 stands for the day by which most of the group's current members have left, or else today; see [Coming.Since].
+	// On 28 June, if the pupils move up on 12 July, the old teacher keeps the class until 11 July.
+	Since attendance.Day
+}
+
+// HandoverField names [Handover.Since] in forms and in errors.
+const HandoverField = "handover"
+
+// FormerTeachers returns the ids of the users who were in charge of a group in this school year, and no longer are.
+func FormerTeachers(s *access.Scope, group uint64) ([]uint64, error) {
+	if err := s.NeedEveryone(); err != nil {
+		return nil, err
+	}
+	past := attendance.DayRange{Since: s.Today().FirstOfSchoolYear(), Until: s.Today()}
+	users, err := unchecked.Tx(s).PeopleDuring(group, past)
+	if err != nil {
+		return nil, err
+	}
+	return attendance.Minus(users[store.Responsible], s.PeopleOf(group, store.Responsible)), nil
+}
+
+// HandOver passes groups to other teachers. It returns an error and changes nothing if a group or a new teacher is
+// unknown, if the teacher is a pupil, or if a handover reaches back into a closed month of its group.
 func HandOver(ctx context.Context, c *access.Caller, key string, all []Handover) error {
 	var joins []attendance.Join
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
@@ -86,7 +111,17 @@ func (h Handover) plan(s *access.Scope) (joins []attendance.Join, err error) {
 		return nil, err
 	}
 
-	day := turnover(all, s.Today())
+	day := cmp.Or(h.Since, turnover(all, s.Today()))
+	if day < s.Today() {
+		closed, err := unchecked.Tx(s).Closings(h.Group, day.Onwards())
+		if err != nil {
+			return nil, err
+		}
+		if len(closed) > 0 {
+			return nil, invalid.New(HandoverField, invalid.OutOfRange)
+		}
+	}
+
 	if h.To != 0 {
 		if err := checkPeople(unchecked.Tx(s), "teachers", []uint64{h.To}, true); err != nil {
 			return nil, err

@@ -64,6 +64,7 @@ func readClassTable(
 		}
 		t.Rows = append(t.Rows, row)
 	}
+	t.Handover = HandoverDay{Value: in.Values.Get(people.HandoverField), Form: in.Form}
 	t.Staff = in.Selects(len(t.Rows), staffChoices(staff))
 
 	// Staff cards are optional, so only a pupil without a card causes the button to appear. It prints staff cards, too.
@@ -125,10 +126,15 @@ func saveHeads(r *page.Request, in *page.Form, _ *GroupList) (page.Next, error) 
 		return page.Stay(http.StatusOK), nil
 	}
 
+	since, err := readHandoverDay(in)
+	if err != nil {
+		return nil, err
+	}
+
 	var all []people.Handover
 	// former lists the classes that lose a teacher. The next page suggests replacing their links and cards.
 	var former []uint64
-	var changed page.Details
+	changed := page.Details{Days: since.Onwards()}
 	for _, field := range slices.Sorted(maps.Keys(in.Values)) {
 		id, isHead := strings.CutPrefix(field, "head.")
 		if !isHead {
@@ -144,7 +150,7 @@ func saveHeads(r *page.Request, in *page.Form, _ *GroupList) (page.Next, error) 
 			return nil, err
 		}
 		if from != to {
-			all = append(all, people.Handover{Group: class, From: from, To: to})
+			all = append(all, people.Handover{Group: class, From: from, To: to, Since: since})
 			changed.Groups, changed.Users = append(changed.Groups, class), append(changed.Users, to)
 		}
 		if from != to && from != 0 {
@@ -152,10 +158,21 @@ func saveHeads(r *page.Request, in *page.Form, _ *GroupList) (page.Next, error) 
 		}
 	}
 
+	if since != 0 && len(all) == 0 { // The date alone changes nothing, so a success message would mislead.
+		return nil, invalid.New(people.HandoverField, invalid.Conflict, "teachers")
+	}
 	if err := people.HandOver(r.Context(), r.Caller, in.KeyFor("heads"), all); err != nil {
 		return nil, err
 	}
-	err := checklist.ConfirmHomerooms(r.Context(), r.Caller)
+	err = checklist.ConfirmHomerooms(r.Context(), r.Caller)
 	return page.Done(paths.Groups, "heads_saved", family.FormerParam, page.RangesOf(former).String()).
 		Naming(changed), err
+}
+
+// readHandoverDay returns the day from which a change of teachers holds, or 0 if the form leaves it empty.
+func readHandoverDay(in *page.Form) (attendance.Day, error) {
+	if in.Get(people.HandoverField) == "" {
+		return 0, nil
+	}
+	return page.ReadDay(in.Values, people.HandoverField)
 }

@@ -165,6 +165,9 @@ func readGroupPage(r *page.Request, d *GroupPage) error {
 		if d.Teachers, _, err = personRows(tx, group.TeacherIDs, 0); err != nil {
 			return 0, err
 		}
+		if err := readRemovable(tx, id, d); err != nil {
+			return 0, err
+		}
 		if d.Offers, err = family.OffersAmong(tx, former); err != nil {
 			return 0, err
 		}
@@ -175,6 +178,21 @@ func readGroupPage(r *page.Request, d *GroupPage) error {
 		}
 		return next, readPlanned(tx, g, d)
 	})
+}
+
+// readRemovable reads the form that removes teachers.
+func readRemovable(tx *access.Scope, group uint64, d *GroupPage) error {
+	ids, err := people.FormerTeachers(tx, group)
+	if err != nil {
+		return err
+	}
+	former, _, err := personRows(tx, ids, 0)
+	if err != nil {
+		return err
+	}
+	d.Removable = slices.Concat(d.Teachers, former)
+	d.Handover = HandoverDay{Value: cmp.Or(d.Values.Get(people.HandoverField), tx.Today().String()), Form: d.Form}
+	return nil
 }
 
 // readPlanned reads the people who join a group on a later day, and proposes a first day for further new members.
@@ -260,6 +278,9 @@ func leaveGroup(r *page.Request, in *page.Form, d *GroupPage) (page.Next, error)
 	if len(ids) == 0 {
 		return nil, problem.InvalidField("pick", invalid.Missing)
 	}
+	if in.Get(people.HandoverField) != "" {
+		return removeTeachers(r, in, ids)
+	}
 	if in.Get("out_since") == "" {
 		return changePeople(r, in, in.KeyFor("remove"), people.Edit{Remove: ids})
 	}
@@ -275,6 +296,22 @@ func leaveGroup(r *page.Request, in *page.Form, d *GroupPage) (page.Next, error)
 	removal := people.Removal{Group: id, Users: ids, Since: since}
 	then := page.Done(groupPath(id), "group_left").Naming(page.Details{Users: ids, Group: id, Days: since.Onwards()})
 	return then, people.Remove(r.Context(), r.Caller, in.KeyFor("remove"), removal)
+}
+
+// removeTeachers ends the time of some teachers in the group in the path, from the form's day on.
+func removeTeachers(r *page.Request, in *page.Form, ids []uint64) (page.Next, error) {
+	id, errID := r.PathID()
+	since, err := readHandoverDay(in)
+	if err := cmp.Or(errID, err); err != nil {
+		return nil, err
+	}
+	var all []people.Handover
+	for _, teacher := range ids {
+		all = append(all, people.Handover{Group: id, From: teacher, Since: since})
+	}
+	then := page.Done(groupPath(id), "group_left", family.FormerParam, page.RangesOf([]uint64{id}).String()).
+		Naming(page.Details{Users: ids, Group: id, Days: since.Onwards()})
+	return then, people.HandOver(r.Context(), r.Caller, in.KeyFor("remove"), all)
 }
 
 // errNoPart means that the form does not state whether people join as members or as teachers.

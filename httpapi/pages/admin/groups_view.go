@@ -29,6 +29,12 @@ type GroupList struct {
 	Offers family.ReplaceOffers
 }
 
+// HandoverDay is the field for the day from which a change of teachers holds.
+type HandoverDay struct {
+	Value string
+	Form  ui.Form
+}
+
 // ClassTable shows what each class still lacks, with the form for the homeroom teachers.
 type ClassTable struct {
 	// Key is the idempotency key of the table's forms.
@@ -37,6 +43,8 @@ type ClassTable struct {
 	// Staff contains the selects, one in each row, that choose the homeroom teacher.
 	Staff   ui.Selects
 	HasGate bool // pupils check in at a gate, and therefore need cards
+	// Handover is the day from which the changed rows hold.
+	Handover HandoverDay
 
 	// The remaining fields are about the whole school. Classes and Pupils are its totals.
 	Classes, Pupils int
@@ -92,6 +100,9 @@ type GroupPage struct {
 	Members, Teachers []ui.Person
 	// Planned and PlannedTeachers list the members and the teachers who join on a later day.
 	Planned, PlannedTeachers []ui.Person
+	// Removable lists Teachers, and then the former teachers of this school year, who can still lose their past days.
+	Removable []ui.Person
+	Handover  HandoverDay
 	// Staff names the teachers whom the form would add as pupils of the class. The user must confirm that.
 	Staff  []string
 	Others OtherClasses

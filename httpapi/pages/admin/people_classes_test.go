@@ -121,6 +121,59 @@ func TestHomeroomTeachersAreSavedAtOnceAndTakeOverWithTheNewYear(t *testing.T) {
 	world.WantAbsent(t, returned, `name="was.2"`)
 }
 
+// newSchoolWithWrongTeacher returns a school whose teacher has had X-1 since 1 November.
+func newSchoolWithWrongTeacher(t *testing.T) world.School {
+	t.Helper()
+	s := world.NewSchool(t)
+	s.Must(world.AdminID, "POST /groups/1/join", `{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
+	return s
+}
+
+func wantTeachersOn(s world.School, date, want string) {
+	s.T.Helper()
+	if got := fmt.Sprint(s.Must(world.AdminID, "GET /groups/1?date="+date, "").At("teachers")); got != want {
+		s.T.Errorf("on %s, X-1 has the teachers %s, want %s", date, got, want)
+	}
+}
+
+func TestTeacherWhoWasEnteredByMistakeLosesThePastDays(t *testing.T) {
+	t.Parallel()
+	s := newSchoolWithWrongTeacher(t)
+	s.Form(world.AdminID, "/admin/groups/heads", "was.1=2&head.1=2&handover=2026-11-01", http.StatusBadRequest)
+	s.Form(world.AdminID, "/admin/groups/heads", "was.1=2&head.1=1&handover=2026-11-01", http.StatusSeeOther)
+	wantTeachersOn(s, "2026-11-01", "[1]")
+	s.Want(s.Get(world.TeacherID, world.RollOfFriday), http.StatusForbidden, "")
+}
+
+func TestFormerTeacherCanBeRemovedFromThePastDays(t *testing.T) {
+	t.Parallel()
+	s := newSchoolWithWrongTeacher(t)
+	s.Form(world.AdminID, "/admin/groups/heads", "was.1=2&head.1=1", http.StatusSeeOther)
+	s.Want(s.Get(world.TeacherID, world.RollOfFriday), http.StatusOK, "")
+	world.WantParts(t, s.Page(world.AdminID, "/admin/groups/1"), `name="pick.2"`)
+
+	s.Form(world.AdminID, "/admin/groups/1/leave", "as=teacher&pick.2=on&handover=2026-11-01", http.StatusSeeOther)
+	s.Want(s.Get(world.TeacherID, world.RollOfFriday), http.StatusForbidden, "")
+	world.WantAbsent(t, s.Page(world.AdminID, "/admin/groups/1"), `name="pick.2"`)
+}
+
+func TestHandoverNeverReachesIntoAClosedMonth(t *testing.T) {
+	t.Parallel()
+	s := newSchoolWithWrongTeacher(t)
+	s.CloseNovember()
+	for path, form := range map[string]string{
+		"/admin/groups/heads":   "was.1=2&head.1=1&handover=2026-11-30",
+		"/admin/groups/1/leave": "as=teacher&pick.2=on&handover=2026-10-15",
+	} {
+		world.WantParts(t, s.Posted(path, form, http.StatusBadRequest), "a date after the closed months")
+	}
+	wantTeachersOn(s, "2026-12-01", "[2]")
+
+	s.Form(world.AdminID, "/admin/groups/heads", "was.1=2&head.1=1&handover=2026-12-01", http.StatusSeeOther)
+	wantTeachersOn(s, "2026-11-30", "[2]")
+	wantTeachersOn(s, "2026-12-01", "[1]")
+}
+
 func TestAddToTheClassMeansTheSameForEveryDate(t *testing.T) {
 	t.Parallel()
 	const path = "/admin/groups/2/join"
