@@ -135,10 +135,10 @@ func (s *Pages) readChildren(
 	return nil
 }
 
-// familyToday returns a child's attendance on the current school day. If only an undecided request covers that day, the
-// result also has the code that the guardian has reported.
-func familyToday(tx *access.Scope, child link.Child) FamilyToday {
-	d := FamilyToday{
+// readFamilyToday returns a child's calendar, and the attendance on the current school day. If only an undecided
+// request covers that day, the result also has the code that the guardian has reported.
+func readFamilyToday(tx *access.Scope, child link.Child) (d FamilyToday, err error) {
+	d = FamilyToday{
 		Path: auth.ChildPath(tx.Viewer.ID), Name: child.Name, Class: child.Class, Teachers: child.Teachers,
 		Day: child.Session.Day.Time(), Unsure: child.Unsure,
 		Exit: frontdesk.ExitView(tx, child.Exit), Acting: child.Acting,
@@ -149,7 +149,12 @@ func familyToday(tx *access.Scope, child link.Child) FamilyToday {
 	if cover := child.CoverOn(tx, child.Session.Day); cover.State == attendance.Requested {
 		d.Reported = ui.Code(cover.Code.String())
 	}
-	return d
+
+	if d.Calendar, err = schoolday.ReadCalendarToday(tx, tx.Viewer); err != nil {
+		return d, err
+	}
+	d.Ahead, err = schoolday.ReadCalendarAhead(tx, tx.Viewer)
+	return d, err
 }
 
 // readChildPage reads the history of one child. A date outside the school year selects the present month.
@@ -212,8 +217,7 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *F
 	if err != nil {
 		return err
 	}
-	d.FamilyToday = familyToday(tx, child)
-	if d.Calendar, err = schoolday.ReadCalendarToday(tx, tx.Viewer); err != nil {
+	if d.FamilyToday, err = readFamilyToday(tx, child); err != nil {
 		return err
 	}
 	d.Requests, err = familyRequests(tx, requests)

@@ -50,6 +50,7 @@ type FamilyLive struct {
 // and the afternoon. Each session gets an attendance code, such as present or late.
 type FamilyToday struct {
 	Calendar schoolday.CalendarToday
+	Ahead    []schoolday.CalendarLine // the coming days off and special hours
 
 	Path        string
 	Name, Class string

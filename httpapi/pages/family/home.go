@@ -116,8 +116,7 @@ func readCard(tx *access.Scope, child link.Child) (card FamilyCard, err error) {
 	requests = slices.DeleteFunc(requests, func(n link.Request) bool { return !isOnCard(tx, child, n) })
 	slices.Reverse(requests)
 
-	card.FamilyToday = familyToday(tx, child)
-	if card.Calendar, err = schoolday.ReadCalendarToday(tx, tx.Viewer); err != nil {
+	if card.FamilyToday, err = readFamilyToday(tx, child); err != nil {
 		return card, err
 	}
 	for _, day := range child.PastDays(cardDays) {

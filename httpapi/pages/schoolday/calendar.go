@@ -68,6 +68,43 @@ func ReadCalendarToday(tx *access.Scope, user attendance.User, groups ...uint64)
 	return d, nil
 }
 
+// aheadDays is the number of days for which guardians see the calendar in advance.
+const aheadDays = 14
+
+// ReadCalendarAhead returns a user's days off and special hours that begin within aheadDays after the day of
+// [ReadCalendarToday]. A line spans the days on which one entry sets the same hours, also across a weekend, and to the
+// end of a holiday that lasts longer.
+func ReadCalendarAhead(tx *access.Scope, user attendance.User) (lines []CalendarLine, _ error) {
+	days := attendance.DayRange{Since: tx.Today(), Until: tx.Today() + maxBreakDays}
+	schedule, err := tx.ScheduleOf(user, days)
+	if err != nil {
+		return nil, err
+	}
+
+	var open uint64 // the entry of the last line, until a usual school day ends that line
+	for day := schedule.Running(tx.Now()).Day + 1; day < days.Until; day++ {
+		entry, ok := schedule.SpecialDayOn(day)
+		if !ok {
+			if len(schedule.Timetable(day)) > 0 {
+				open = 0
+			}
+			continue
+		}
+
+		line := calendarLine(entry, day)
+		if entry.ID == open && slices.Equal(line.Hours, lines[len(lines)-1].Hours) {
+			lines[len(lines)-1].Last = day.Time()
+			continue
+		}
+		if day > tx.Today()+aheadDays {
+			break
+		}
+		line.First, line.Last = day.Time(), day.Time()
+		lines, open = append(lines, line), entry.ID
+	}
+	return lines, nil
+}
+
 // readGroupsLines returns a line for each entry that applies to some groups today, except the entry that the page
 // already shows, whose id is shown.
 func readGroupsLines(

@@ -1,6 +1,10 @@
 package schoolday
 
-import "time"
+import (
+	"time"
+
+	"github.com/hadir-school/hadir/ui"
+)
 
 // CalendarToday names today's entries of the school calendar, such as a holiday or shortened hours, on a home page. A
 // personal page shows the user's entries, and an overview shows the whole school's. The zero value shows nothing.
@@ -19,6 +23,8 @@ type NamedDayOff struct {
 
 // CalendarLine is an entry with special hours, or a day off for some groups.
 type CalendarLine struct {
+	ui.Dates // zero for today
+
 	Name   string
 	Hours  []Extent // empty for a day off
 	Groups []string // empty if the entry applies to the user, or to the whole school
