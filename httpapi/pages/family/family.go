@@ -220,7 +220,7 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *F
 	if d.FamilyToday, err = readFamilyToday(tx, child); err != nil {
 		return err
 	}
-	d.Requests, err = familyRequests(tx, requests)
+	d.Requests, err = familyRequests(tx, child, requests)
 	if err != nil {
 		return err
 	}

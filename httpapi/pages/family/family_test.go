@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/tests/http/world"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func TestGuardianSeesTheChildsComingDaysOffAndSpecialHours(t *testing.T) {
@@ -30,4 +31,33 @@ func TestGuardianSeesTheChildsComingDaysOffAndSpecialHours(t *testing.T) {
 	for _, path := range []string{world.AnisPage, "/family"} {
 		world.WantNone(t, mother.Open(path, http.StatusOK, want), "Kelas lain", "Natal")
 	}
+}
+
+func TestApprovedRequestNamesTheDaysOnWhichAnotherCodeCounts(t *testing.T) {
+	t.Parallel()
+	s, mother := world.NewFamily(t)
+	counts := texttest.Phrase(t, "family.overruled", "what counts is")
+	mother.Post(world.AnisReport, world.Tiles("sick", world.Monday, world.Tuesday), http.StatusOK)
+	s.Must(world.TeacherID, "PATCH /notes/1", `{"state":"approved"}`)
+	world.WantNone(t, mother.Open(world.AnisPage, http.StatusOK, "Sick · approved"), counts)
+
+	for code, name := range map[string]string{"present": "Present", "absent": "Absent", "excused": "Excused"} {
+		world.Correct(`"code":"` + code + `"`)(s)
+		for _, path := range []string{world.AnisPage, "/family"} {
+			page := mother.Open(path, http.StatusOK, "On 23 Nov 2026, what counts is: "+name+".")
+			if n := strings.Count(page, counts); n != 1 {
+				t.Errorf("%s names %d days, want only Monday", path, n)
+			}
+		}
+	}
+}
+
+func TestLeaveForSomeHoursIsNotOverruledByAttendance(t *testing.T) {
+	t.Parallel()
+	s, mother := world.NewFamily(t)
+	s.CheckInAt("06:50", world.AniID, "in")
+	mother.Post(world.AnisReport, world.Tiles("excused", world.Monday)+"&from=11:00&until=12:00", http.StatusOK)
+	s.Must(world.TeacherID, "PATCH /notes/1", `{"state":"approved"}`)
+	world.WantNone(t, mother.Open(world.AnisPage, http.StatusOK, "Present", "· approved"),
+		texttest.Phrase(t, "family.overruled", "what counts is"))
 }

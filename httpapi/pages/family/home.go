@@ -130,7 +130,7 @@ func readCard(tx *access.Scope, child link.Child) (card FamilyCard, err error) {
 		}
 		card.Week = append(card.Week, past)
 	}
-	card.Requests, err = familyRequests(tx, requests)
+	card.Requests, err = familyRequests(tx, child, requests)
 	if err != nil {
 		return card, err
 	}

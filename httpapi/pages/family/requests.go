@@ -1,6 +1,7 @@
 package family
 
 import (
+	"cmp"
 	"strconv"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -18,9 +19,9 @@ import (
 // This file shows guardians what has become of their requests for leave, day by day, and withdraws a request.
 
 // familyRequests returns requests for display, each with the photo of its letter.
-func familyRequests(tx *access.Scope, requests []link.Request) (all []FamilyRequest, _ error) {
+func familyRequests(tx *access.Scope, child link.Child, requests []link.Request) (all []FamilyRequest, _ error) {
 	for _, r := range requests {
-		shown, err := familyRequest(tx, r)
+		shown, err := familyRequest(tx, child, r)
 		if err != nil {
 			return nil, err
 		}
@@ -29,7 +30,7 @@ func familyRequests(tx *access.Scope, requests []link.Request) (all []FamilyRequ
 	return all, nil
 }
 
-func familyRequest(tx *access.Scope, r link.Request) (shown FamilyRequest, err error) {
+func familyRequest(tx *access.Scope, child link.Child, r link.Request) (shown FamilyRequest, err error) {
 	f := attendance.Fact{ID: r.ID, Seq: r.Seq, Content: r.Note}
 	shown = FamilyRequest{Note: schoolday.PlainNote(tx, f), SentAt: page.Zone(tx.Params().Zone).Local(r.SentAt)}
 	shown.Letter, err = leave.ReadLetter(tx, f)
@@ -48,6 +49,9 @@ func familyRequest(tx *access.Scope, r link.Request) (shown FamilyRequest, err e
 		if x.Recorded != 0 {
 			days.Code, days.IsRecorded = ui.Code(x.Recorded.String()), true
 		}
+		if x.Recorded != 0 || r.State == attendance.Approved {
+			days.Overruled = overruledDays(child, part, cmp.Or(x.Recorded, r.Code))
+		}
 		days.Counting, err = page.NoteCounting(tx, part)
 		if err != nil {
 			return shown, err
@@ -65,6 +69,18 @@ func familyRequest(tx *access.Scope, r link.Request) (shown FamilyRequest, err e
 		}
 	}
 	return shown, nil
+}
+
+// overruledDays returns the days of granted leave on which another code counts, each with the codes of its sessions.
+func overruledDays(child link.Child, n attendance.Note, granted attendance.Code) (all []FamilyDay) {
+	for _, day := range child.Overruled(n, granted) {
+		shown := FamilyDay{Date: day.Time()}
+		for _, m := range child.Result(day).Marks {
+			shown.Codes = append(shown.Codes, schoolday.CodeOf(m))
+		}
+		all = append(all, shown)
+	}
+	return all
 }
 
 // isOnCard reports whether a child's card shows a leave request. It does if the request waits, its days are not over,

@@ -24,6 +24,8 @@ type FamilyDays struct {
 	schoolday.Note
 	// IsWithTeacher reports whether the homeroom teacher decides the days, instead of an administrator.
 	IsWithTeacher bool
+	// Overruled lists the days on which another code counts than the approved or recorded leave.
+	Overruled []FamilyDay
 }
 
 // IsRefused reports whether a day is refused, and the school has recorded no leave for it since.

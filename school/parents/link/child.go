@@ -94,6 +94,23 @@ func (c Child) CoverOn(s *access.Scope, day attendance.Day) register.Cover {
 	return c.person.CoverOn(s, day)
 }
 
+// Overruled returns those of c.Days on which a session that a note covers as a whole has another code than code. For
+// example, a child who was reported sick has come all the same, or a teacher has corrected the day to absent.
+func (c Child) Overruled(n attendance.Note, code attendance.Code) (days []attendance.Day) {
+	during := n.Days().Within(c.Days)
+	for day := during.Since; day < during.Until; day++ {
+		for i, m := range c.Result(day).Marks {
+			part, applies := c.person.Facts.NoteOn(n, day, uint8(i+1))
+			isRecorded := m.Code >= attendance.Present && m.Code <= attendance.Absent
+			if applies && !part.HasHours() && isRecorded && m.Code != code {
+				days = append(days, day)
+				break
+			}
+		}
+	}
+	return days
+}
+
 // Totals returns the totals of some of the child's Days.
 func (c Child) Totals(days attendance.DayRange) (t attendance.Totals) {
 	for day := days.Since; day < days.Until; day++ {
