@@ -23,7 +23,7 @@ const (
 type LeaveDays struct {
 	Absent []attendance.Day // the latest absences before Coming that a note would excuse
 	Coming []attendance.Day // the next school days, from the day of the running session on
-	Likely attendance.Day   // the coming day that the form is probably about; 0 for none
+	Likely attendance.Day   // the day that the form is probably about; 0 for none
 
 	// Covered are the days that Absent and Coming skip, because they have requested or approved leave.
 	Covered []Cover
@@ -101,6 +101,28 @@ func (d *LeaveDays) offer(s *access.Scope, offered []attendance.Day, day attenda
 	}
 	d.Covered = append(d.Covered, cover)
 	return offered
+}
+
+// OpenOn adapts the days to a form that the user has opened on the page of a day. Only that day can then be Likely. A
+// past day is, if it is absent or unknown and has no leave. It joins Absent, if necessary in place of the earliest day.
+func (d *LeaveDays) OpenOn(s *access.Scope, day attendance.Day) {
+	if day == d.Likely {
+		return
+	}
+	d.Likely = 0
+	if day >= s.Today() || !d.past.Has(day) || slices.Contains(d.Coming, day) || !d.mayEnter(day) {
+		return
+	}
+	isOpen := func(m attendance.Mark) bool { return m.Code == attendance.Absent || m.Code == attendance.Unknown }
+	if !slices.ContainsFunc(d.person.Result(day).Marks, isOpen) || d.person.CoverOn(s, day).Code != 0 {
+		return
+	}
+
+	d.Likely = day
+	if !slices.Contains(d.Absent, day) {
+		d.Absent = append(d.Absent[max(0, len(d.Absent)+1-maxAbsentDays):], day)
+		slices.Sort(d.Absent)
+	}
 }
 
 // HasTwoSessions reports whether the person has two sessions on a day.

@@ -49,6 +49,21 @@ func TestSheetOffersTheLastAbsencesThatTheUserMayChange(t *testing.T) {
 	wantTiles(t, s.Page(world.TeacherID, world.AnisMonday+"?leave=sick"), "11-16 11-17 11-18 11-19 11-23 11-24")
 }
 
+func TestSheetOfAPastDayPreselectsThatDayIfItIsMissing(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchool(t)
+	s.CallRolls(1, "2026-11-09", "2026-11-19", world.AniID)
+	s.Must(world.AdminID, "POST /corrections", `{"user_id":3,"date":"2026-11-12","code":"present","reason":"ada"}`)
+	for day, want := range map[string]string{
+		"11-17": "11-14 11-16 [11-17] 11-18 11-19",
+		"11-10": "[11-10] 11-16 11-17 11-18 11-19", // older than the absences that fit
+		"11-20": "11-16 11-17 11-18 11-19 [11-20]", // unknown
+		"11-12": "11-14 11-16 11-17 11-18 11-19",   // present
+	} {
+		wantTiles(t, s.Page(world.AdminID, "/people/3/days/2026-"+day+"?leave=sick"), want+" 11-23 11-24")
+	}
+}
+
 func TestSheetStoresOneNoteForTheTickedDaysOnce(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)

@@ -159,9 +159,7 @@ func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *Pe
 	if err != nil {
 		return err
 	}
-	if p.day != days.Likely { // The user has come for another day.
-		days.Likely = 0
-	}
+	days.OpenOn(tx, p.day)
 
 	// Fill the main form. Other dates are hidden from a caller who sees only this day (d.Month is nil), or who may
 	// change only today, such as a counsellor at the front desk.
