@@ -47,7 +47,7 @@ func (s *Pages) importRoutes() []auth.Route {
 const maxUpload = roster.MaxBytes + 64<<10
 
 func (s *Pages) importPage() page.Page[Import] {
-	return page.New(s.Site, "admin", s.readImport, "list")
+	return page.New(s.Site, "admin", s.readImport, "list", "on")
 }
 
 // readImport reads the upload form, and the links to the imports whose reports are still kept. The date defaults to
@@ -56,6 +56,9 @@ func (s *Pages) importPage() page.Page[Import] {
 func (s *Pages) readImport(r *page.Request, d *Import) error {
 	if r.Params.Text("list") == "teachers" {
 		d.Passwords, d.IsTeachers = "missing", true
+	}
+	if on, ok := r.Params.Day("on"); ok { // The report of a wrong import links here with its date.
+		d.On = on.String()
 	}
 
 	var live ui.Live
@@ -180,7 +183,14 @@ func (s *Pages) readImported(r *page.Request, job jobs.Job, result roster.Result
 		if err != nil || !isOffered {
 			return err
 		}
-		d.Undo = ui.Undo{Seq: result.Seq, Label: "import.undo"}
+		plan, err := undo.Read(tx, result.Seq)
+		if err != nil {
+			return err
+		}
+		if plan.Reverted() > 0 {
+			d.Undo = ui.Undo{Seq: result.Seq, Label: "import.undo"}
+		}
+		d.IsInUse = plan.Reverted() < len(plan.Changes)
 		return nil
 	}); err != nil {
 		return err

@@ -141,6 +141,18 @@ func TestOutdatedPreviewIsShownAgainInsteadOfApplied(t *testing.T) {
 	w.WantMembers(0, "[3 4 7]", "[5]")
 }
 
+func TestImportThatCannotBeUndoneLeadsToTheRightFile(t *testing.T) {
+	t.Parallel()
+	w := world.NewImportWorld(t)
+	report := w.Next(w.Preview("nama,email,kelas\nDewi,dewi@sekolah.test,X-1\n"), "")
+	again := "/admin/people/import?on=" + w.Day(0)
+	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, report), http.StatusOK, `action="/undo/`), again)
+
+	world.School{World: w.World}.Must(world.AdminID, "POST /checkins", `{"user_id":7,"type":"in"}`)
+	world.WantAbsent(t, w.WantPage(w.Get(world.AdminID, report), http.StatusOK, again), `action="/undo/`)
+	w.WantPage(w.Get(world.AdminID, "/admin/people/import?on=2026-11-02"), http.StatusOK, `value="2026-11-02"`)
+}
+
 func TestNewHomeroomTeacherReplacesTheOldOne(t *testing.T) {
 	t.Parallel()
 	const header = "nama guru,nip,wali kelas\n"

@@ -43,6 +43,7 @@ type ImportJob struct {
 	Origin   ImportOrigin
 	Undo     ui.Undo
 	IsUndone bool
+	IsInUse  bool // an undo would leave some of the changes, because they were used or changed since
 }
 
 // ImportOrigin contains the file, the time and the author of an import. File may be "".
