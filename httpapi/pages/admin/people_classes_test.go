@@ -174,6 +174,12 @@ func TestHandoverNeverReachesIntoAClosedMonth(t *testing.T) {
 	wantTeachersOn(s, "2026-12-01", "[1]")
 }
 
+func TestNewPupilsFirstDayIsNotFoldedAway(t *testing.T) {
+	t.Parallel()
+	page := world.NewSchool(t).Page(world.AdminID, "/admin/people/new")
+	world.WantParts(t, world.Between(t, page, `name="class"`, "<details"), `name="first_day"`)
+}
+
 func TestAddToTheClassMeansTheSameForEveryDate(t *testing.T) {
 	t.Parallel()
 	const path = "/admin/groups/2/join"
