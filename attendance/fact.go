@@ -336,6 +336,8 @@ func (b PutFact) IsNew() bool {
 		return c.Post == VicePrincipalDuty
 	case Closing:
 		return c.hasLayout5()
+	case Notice:
+		return c.isPresenceByHand()
 	case Outage:
 		return true
 	}

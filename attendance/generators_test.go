@@ -616,7 +616,7 @@ func validCommand(t *rapid.T, op Op) Command {
 		Node: printableText(t, 1, MaxNodeID), Body: validBody(t, op),
 	}
 	if anyBool(t) {
-		c.Act = NameAct(ActKind(rapid.IntRange(int(EntryAct), int(RemovalAct)).Draw(t, "act")), c.Key)
+		c.Act = NameAct(ActKind(rapid.IntRange(int(EntryAct), int(CardLinkAct)).Draw(t, "act")), c.Key)
 	}
 	if op == OpUpload {
 		c.Principal.Kind = DevicePrincipal

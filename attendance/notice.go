@@ -87,7 +87,8 @@ func (k NoticeKey) Type() string {
 // messaging service. A hold keeps a doubtful notice waiting, and a retraction is a second message that corrects a
 // notice that was sent.
 //
-// A notice without a phone number is never sent. It records that staff have followed up an absence.
+// A notice without a phone number is never sent. It records that staff have followed up an absence, or, as the
+// retraction of a lateness, that they have followed up a pupil who is present after all.
 type Notice struct {
 	NoticeKey
 	GroupID uint64 // the class of the pupil on that day
@@ -141,11 +142,16 @@ func (n Notice) erase() Content {
 	return n
 }
 
+// isPresenceByHand reports whether n records that staff have followed up a pupil who is present after all.
+func (n Notice) isPresenceByHand() bool {
+	return n.Phone == "" && n.Retracts && n.About == Late && n.Code == Present
+}
+
 const maxFault = 32 // bytes
 
 func (n Notice) check() error {
-	// A notice needs no phone number if it only records how staff followed up an absence.
-	isByHand := n.Phone == "" && n.State.IsDecided() && n.Type() == Absent.String()
+	// A notice needs no phone number if it only records how staff followed up.
+	isByHand := n.Phone == "" && n.State.IsDecided() && (n.Type() == Absent.String() || n.isPresenceByHand())
 	switch {
 	case n.UserID == 0 || n.UserID > math.MaxUint32 || !(n.Phone.isNormal() || isByHand):
 		return errors.New("a notice needs a pupil and a phone number")

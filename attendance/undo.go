@@ -23,6 +23,7 @@ const (
 	DepartureAct ActKind = 4 // people left the school
 	ImportAct    ActKind = 5
 	RemovalAct   ActKind = 6 // people who were entered by mistake were removed
+	CardLinkAct  ActKind = 7 // an unknown card or PIN was linked to a person, and its scans became hers
 )
 
 // String returns the name used in the API.
@@ -30,7 +31,7 @@ func (k ActKind) String() string { return nameOf(actNames, k) }
 
 var actNames = map[ActKind]string{
 	RollCallAct: "roll_call", EntryAct: "entry", LeaveAct: "group_leave", DepartureAct: "departure",
-	ImportAct: "import", RemovalAct: "removal",
+	ImportAct: "import", RemovalAct: "removal", CardLinkAct: "card_link",
 }
 
 // ActName joins the commands of one sender into one act. The zero value names no act.
@@ -101,7 +102,7 @@ func decodeUndo(m *pb.Undo) (Body, error) { return Undo{m.Seq, m.Reason}, nil }
 type UndoStep struct {
 	Act    uint64 // id of the act
 	Kind   ActKind
-	UserID uint64 // the person of an EntryAct; otherwise 0
+	UserID uint64 // the person of an EntryAct or a CardLinkAct; otherwise 0
 	Reason string
 
 	Reverted, Stayed uint64 // number of changes in this step that were reverted, and that stay

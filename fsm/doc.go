@@ -180,6 +180,8 @@
 //   - A restored fact keeps its Seq, and so its precedence and its author. A restored day has no list change.
 //   - An undo never restores a password, a session, an API token or a guardian's link. It keeps identifiers unique, and
 //     an administrator in place. Users cannot undo a ruling about themselves.
+//   - The undo of a card link makes the scans of that badge unknown again, each with its own time. It deletes the
+//     corrections that only discard them.
 //   - Neither a time correction, nor a retry, nor a copy of a check-in brings back what was undone.
 //   - An undo also changes the days of closed months. The sender stores their next revisions.
 //

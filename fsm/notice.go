@@ -32,8 +32,9 @@ func (a *applier) putNotice(f attendance.Fact, n attendance.Notice) (attendance.
 	case old.ID != f.ID || old.Seq != f.Seq || !old.MayBecome(n.State):
 		// The sender's version is outdated, or the change of state is not allowed.
 		return a.refuse(attendance.FactChanged, f.ID)
-	case n.Retracts && !find(n.Original()).MayHaveArrived():
-		// The original message was never sent, so there is nothing to take back.
+	case n.Retracts && n.Phone != "" && !find(n.Original()).MayHaveArrived():
+		// The original message was never sent, so there is nothing to take back. A notice without a phone only records
+		// what staff have done.
 		return a.refuse(attendance.UnknownFact, f.ID)
 	}
 	typ := attendance.FactUpdated

@@ -60,7 +60,7 @@ func (a *applier) describeStep(b attendance.Undo, act store.Act, step store.Undo
 	d := attendance.UndoStep{Act: act.ID, Kind: act.Kind, Reason: b.Reason, IsLast: step.IsLast}
 	d.Reverted = step.Reverted()
 	d.Stayed = uint64(len(step.Reverts)) - d.Reverted
-	if act.Kind != attendance.EntryAct {
+	if act.Kind != attendance.EntryAct && act.Kind != attendance.CardLinkAct {
 		return d, nil
 	}
 
@@ -86,7 +86,12 @@ func (a *applier) revertAll(act store.Act, all []store.Revert) error {
 	if err := a.revertMemberships(all); err != nil {
 		return err
 	}
-	for _, x := range all {
+	// Scans leave before a replaced badge returns, so that its waiting scans do not become their duplicates.
+	scans := slices.DeleteFunc(slices.Clone(all), func(x store.Revert) bool { return !x.ReturnsScan() })
+	if err := a.returnScans(scans); err != nil {
+		return err
+	}
+	for _, x := range slices.DeleteFunc(all, store.Revert.ReturnsScan) {
 		if err := a.revert(act, x); err != nil {
 			return err
 		}

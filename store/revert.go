@@ -20,7 +20,7 @@ type RevertKind uint8
 // The kinds of Revert, each with the fields of [Value] that it uses.
 const (
 	FactRevert       RevertKind = iota + 1 // Fact
-	CheckInRevert                          // CheckIn: a check-in that staff entered is withdrawn
+	CheckInRevert                          // CheckIn: a check-in is withdrawn; Badge, if it is a scan
 	AccountRevert                          // User and Inactive
 	MembershipRevert                       // Memberships: those that differ, in the same order in both values
 	PersonRevert                           // User: a person whom the act created is removed
@@ -52,11 +52,15 @@ type Revert struct {
 type Value struct {
 	Fact        attendance.Fact
 	CheckIn     attendance.Event
+	Badge       attendance.Identifier // the unknown badge for which a withdrawn scan waits again
 	User        attendance.User
 	Inactive    attendance.DaySet
 	Memberships []Membership
 	Group       attendance.Group
 }
+
+// ReturnsScan reports whether x makes a scan the check-in of an unknown badge again.
+func (x Revert) ReturnsScan() bool { return x.Before.Badge.Value != "" }
 
 // IsRulingAbout reports whether reverting x is a decision about a user, which that user may not make.
 func (x Revert) IsRulingAbout(user uint64) bool {

@@ -73,6 +73,16 @@ func (p *planner) planPerson(user uint64, seqs []uint64) ([]Revert, error) {
 	if err := p.keepValid(now, &plan); err != nil {
 		return nil, err
 	}
+	if p.act.Kind == attendance.CardLinkAct {
+		scans, ok, err := p.planScans(changes[0], plan.User)
+		if err != nil {
+			return nil, err
+		}
+		if !ok {
+			return []Revert{keptAccount(now)}, nil
+		}
+		others = append(others, scans...)
+	}
 	all := slices.Concat(plan.accountReverts(changes[0].before, now), plan.membershipReverts(changes[0].before, now))
 	for i, x := range all {
 		if !p.IsArchived(x.GroupID) && p.value(bucketGroups, keySeq(x.GroupID)) == nil {
@@ -88,7 +98,7 @@ func (p *planner) planPerson(user uint64, seqs []uint64) ([]Revert, error) {
 	return append(all, others...), nil
 }
 
-// keptAccount returns the Revert for a person who was erased or removed after the act, and stays so.
+// keptAccount returns the Revert for an account that stays as it is, as after an erasure or a removal.
 func keptAccount(now Person) Revert {
 	return Revert{Kind: AccountRevert, UserID: now.User.ID, After: Value{User: now.User}, Stays: true}
 }

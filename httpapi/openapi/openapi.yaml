@@ -5633,7 +5633,7 @@ components:
         act: {type: integer, description: Seq of the first decision of the act that is undone., examples: [10482]}
         kind:
           type: string
-          enum: [roll_call, entry, group_leave, departure, import, removal]
+          enum: [roll_call, entry, group_leave, departure, import, removal, card_link]
           description: Kind of the act.
         reason: {type: string, description: Reason for the undo; may be empty., examples: [Wrong day]}
         reverted: {type: integer, description: Number of changes that this step has reverted., examples: [32]}
@@ -6176,7 +6176,7 @@ components:
         act: {type: integer, description: 'Id of the act, as in the event act.undone.', examples: [10482]}
         kind:
           type: string
-          enum: [roll_call, entry, group_leave, departure, import, removal]
+          enum: [roll_call, entry, group_leave, departure, import, removal, card_link]
           description: Kind of act. An entry is a note, a correction or a check-in that staff entered for one person.
         principal: {type: string, description: User who made the act., examples: [user:7]}
         at: {$ref: '#/components/schemas/Time', description: Time of the act's first event.}
@@ -6190,7 +6190,7 @@ components:
             properties:
               what:
                 type: string
-                enum: [departure, class, membership, account, person, group, roll_call, mark, check_in, note,
+                enum: [departure, class, membership, account, badge, person, group, roll_call, mark, check_in, note,
                   correction, duty, guardian, earlier_totals]
                 description: >-
                   What is reverted. With person and group, the undo removes one that the act created. With class, a
@@ -6419,7 +6419,8 @@ components:
           examples: [held]
           description: >-
             Notification status. asked: a guardian has requested leave. stuck: the gateway is failing. retracted: the
-            pupil is absent again after a retraction. not_taken: the attendance code is unknown.
+            pupil is absent again after a retraction, or present after one that said otherwise. not_taken: the
+            attendance code is unknown.
         open: {type: boolean, examples: [true], description: True if a member of staff must follow up.}
         type: {enum: [absent, late, retraction], examples: [absent], description: Type of the most urgent message.}
         notice_ids: {type: array, items: {type: integer}, examples: [[1]], description: Ids of the unsent messages.}

@@ -127,6 +127,10 @@ func (w *writer) act(a *act) Line {
 		}
 	}
 	kind := w.namedKind(lead)
+	if kind == attendance.CardLinkAct {
+		user := lead.DataSubject()
+		return Line{Sentence: w.sentence(lead.Event, "card_linked", w.user(user)), User: user}
+	}
 	if len(a.commands) == 1 && kind != attendance.ImportAct {
 		return w.event(lead)
 	}

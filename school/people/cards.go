@@ -96,7 +96,8 @@ type BadgeLink struct {
 	Revives bool
 }
 
-// LinkBadge stores a link. replaces reports whether the user had another badge of that kind, which has stopped working.
+// LinkBadge stores a link, as an act that can be undone. replaces reports whether the user had another badge of that
+// kind, which has stopped working.
 func LinkBadge(
 	ctx context.Context, c *access.Caller, key string, cards *FormerCards, link BadgeLink,
 ) (replaces bool, _ error) {
@@ -126,6 +127,7 @@ func LinkBadge(
 	}); err != nil {
 		return false, err
 	}
+	c.BeginAct(attendance.CardLinkAct, key)
 	return replaces, SetBadge(ctx, c, key, link.User, tap.Badge)
 }
 

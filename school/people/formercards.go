@@ -20,8 +20,12 @@ const maxCardsLag = 200_000
 type FormerCards struct {
 	mu      sync.Mutex
 	events  store.EventFollower
-	holders map[uint64]uint64 // the latest holder of each card, by a hash, so that no erased number stays in memory
+	holders map[uint64]uint64     // the latest holder of each card, by a hash, so that no erased number stays in memory
+	links   map[uint64]cardChange // what each act has last changed in holders, by the act's id
 }
+
+// cardChange is the change of one entry of FormerCards.holders.
+type cardChange struct{ card, before, after uint64 }
 
 // Holder returns the user who last had a card that now belongs to nobody. It returns the zero User for any other badge,
 // and if that user has left the school, because a leaver's card is free for another person.
@@ -58,7 +62,7 @@ func (x *FormerCards) latestHolder(tx *store.ReadTx, card string) (uint64, error
 }
 
 func (x *FormerCards) rebuild(tx *store.ReadTx) (seq uint64, err error) {
-	x.holders = make(map[uint64]uint64)
+	x.holders, x.links = make(map[uint64]uint64), make(map[uint64]cardChange)
 	tx.Events(0, math.MaxInt, func(_ uint64, stored []byte) bool {
 		err = x.applyStored(tx, stored)
 		return err == nil
@@ -77,10 +81,10 @@ func (x *FormerCards) rebuild(tx *store.ReadTx) (seq uint64, err error) {
 	return tx.Meta().Seq, nil
 }
 
-// applyStored decodes and applies an event, unless its type cannot assign a card.
+// applyStored decodes and applies an event, unless its type can neither assign a card nor take one back.
 func (x *FormerCards) applyStored(tx *store.ReadTx, stored []byte) error {
 	typ, err := attendance.TypeOfEvent(stored)
-	if err != nil || typ != attendance.UserCreated && typ != attendance.UserUpdated {
+	if err != nil || typ != attendance.UserCreated && typ != attendance.UserUpdated && typ != attendance.ActUndone {
 		return err
 	}
 	e, err := attendance.DecodeEvent(stored)
@@ -90,9 +94,27 @@ func (x *FormerCards) applyStored(tx *store.ReadTx, stored []byte) error {
 	return x.apply(tx, e)
 }
 
-func (x *FormerCards) apply(_ *store.ReadTx, e attendance.Event) error {
-	if change, ok := e.Detail.(attendance.UserChange); ok {
-		x.add(change.User)
+func (x *FormerCards) apply(tx *store.ReadTx, e attendance.Event) error {
+	switch d := e.Detail.(type) {
+	case attendance.UserChange:
+		if d.User.Card == "" {
+			return nil
+		}
+		command, err := tx.NamedCommandOf(e.Seq)
+		if err != nil {
+			return err
+		}
+		if command.Act != 0 {
+			card := hashOfCard(d.User.Card)
+			x.links[command.Act] = cardChange{card, x.holders[card], d.User.ID}
+		}
+		x.add(d.User)
+	case attendance.UndoStep:
+		// A card that was linked by mistake has never been that user's.
+		link := x.links[d.Act]
+		if d.Kind == attendance.CardLinkAct && d.Reverted > 0 && x.holders[link.card] == link.after {
+			x.holders[link.card] = link.before
+		}
 	}
 	return nil
 }

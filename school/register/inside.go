@@ -1,6 +1,8 @@
 package register
 
 import (
+	"slices"
+
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/internal/unchecked"
@@ -71,6 +73,35 @@ func (m Member) withQueued(queued attendance.Sighting) attendance.Presence {
 		p.HasCome, p.MayHaveLeft = true, true
 	}
 	return p
+}
+
+// IsUnaccounted reports whether staff have discarded the person's last arrival, and nothing else shows where she is. A
+// discard says only that the scan was not hers: whether her card was lent or misread, she may still have walked in.
+// where is the result of [Member.Where].
+func (m Member) IsUnaccounted(where attendance.Presence) bool {
+	return m.discarded > where.Since && !m.Excused()
+}
+
+// lastDiscarded returns the time of the last discarded arrival of a day, up to the session s. It returns 0 if staff
+// have also said that the person is away: by a corrected code or departure, or by an absent mark after that arrival.
+func lastDiscarded(f *attendance.EvalInput, s attendance.DatedSession) (at attendance.Millis) {
+	isMissedSince := func(o attendance.Observed) bool { return o.Saw == attendance.Absent && o.At >= at }
+	for number := uint8(1); number <= max(s.Number, 1); number++ {
+		fix := f.Corrections(s.Day, number)
+		for _, d := range fix.Discards {
+			if d.Kind == attendance.In {
+				at = max(at, d.At)
+			}
+		}
+		if at == 0 {
+			continue
+		}
+		hasLeft := fix.Out().Set && fix.Out().At != attendance.NoTime
+		if fix.Code != 0 || hasLeft || slices.ContainsFunc(f.Observations.In(s.Day, number), isMissedSince) {
+			at = 0
+		}
+	}
+	return at
 }
 
 // Left reports whether the person has come and is out, according to the decided check-ins.

@@ -95,9 +95,10 @@ type Member struct {
 	IsLater          bool // the session does not accept check-ins yet, like an afternoon session at 09:00
 	IsUncounted      bool // the day is before the school counts attendance
 
-	presence attendance.Presence // where the person is now, regardless of the attendance code
-	remote   attendance.Sighting // see RemoteCheckIn
-	steady   attendance.Span     // the period in which only an event can change this value
+	presence  attendance.Presence // where the person is now, regardless of the attendance code
+	remote    attendance.Sighting // see RemoteCheckIn
+	discarded attendance.Millis   // see IsUnaccounted
+	steady    attendance.Span     // the period in which only an event can change this value
 
 	lostSince  attendance.Millis   // when the person went missing after being seen; see IsDoubtful
 	absence    *attendance.Absence // nil unless the code is Absent or Unknown
@@ -286,6 +287,7 @@ func (all attendees) member(a Attendee) Member {
 	if m.Missing() && m.LeftAt == 0 && !m.presence.MayBeInside() && m.presence.Exit.Reason == 0 {
 		m.presence.HasCome = false // The person has only come for an earlier session.
 	}
+	m.discarded = lastDiscarded(&a.Facts, m.Session)
 	m.remote = decidingRemote(&a.Facts, day, all.at, m.presence)
 	if at := m.presence.NextChange; at != 0 && (m.NextChange == 0 || at < m.NextChange) {
 		m.NextChange = at

@@ -27,7 +27,7 @@ var (
 type Act struct {
 	store.Act
 
-	UserID  uint64              // the person of an entry
+	UserID  uint64              // the person of an entry or a card link
 	GroupID uint64              // the group of a roll call
 	Days    attendance.DayRange // the days of an entry, a roll call or leave for a group
 }
@@ -35,6 +35,11 @@ type Act struct {
 // IsAboutAccounts reports whether the acts of a kind change accounts and memberships, as only administrators may.
 func IsAboutAccounts(kind attendance.ActKind) bool {
 	return kind == attendance.ImportAct || kind == attendance.DepartureAct || kind == attendance.RemovalAct
+}
+
+// IsAboutOne reports whether each act of a kind concerns only one person.
+func IsAboutOne(kind attendance.ActKind) bool {
+	return kind == attendance.EntryAct || kind == attendance.CardLinkAct
 }
 
 // Find returns the act of the event seq, or a problem unless the caller may see that act.
@@ -59,8 +64,11 @@ func Find(s *access.Scope, seq uint64) (Act, error) {
 	if err != nil {
 		return Act{}, err
 	}
-	if act.Kind == attendance.EntryAct {
+	if IsAboutOne(act.Kind) {
 		act.UserID = first.DataSubject()
+	}
+	if act.Kind == attendance.CardLinkAct {
+		return act, checkCardLink(s, act)
 	}
 
 	if tap, isCheckIn := first.Detail.(attendance.Tap); isCheckIn {
@@ -107,12 +115,12 @@ func ignoreRefusal(err error) error {
 	return err
 }
 
-// checkRevert returns a problem unless the caller may make a revert, apart from closed months.
-func checkRevert(s *access.Scope, x store.Revert) error {
+// checkRevert returns a problem unless the caller may make a revert of an act, apart from closed months.
+func checkRevert(s *access.Scope, act Act, x store.Revert) error {
 	if x.IsRulingAbout(s.Viewer.ID) {
 		return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.OwnCase})
 	}
-	if s.Viewer.Role == attendance.Admin {
+	if s.Viewer.Role == attendance.Admin || act.Kind == attendance.CardLinkAct { // Find has checked the whole link.
 		return nil
 	}
 
@@ -166,11 +174,11 @@ func contentOf(x store.Revert) attendance.Content {
 	return x.Before.Fact.Content
 }
 
-// IsEntry reports whether the event seq belongs to an act by which staff have entered something for one person.
-func IsEntry(state structure.Reader, seq uint64) (bool, error) {
+// KindOf returns the kind of the act that the event seq belongs to, or 0.
+func KindOf(state structure.Reader, seq uint64) (attendance.ActKind, error) {
 	act, err := unchecked.Tx(state).ActOf(seq)
 	if errors.Is(err, store.ErrNotFound) {
-		return false, nil
+		return 0, nil
 	}
-	return act.Kind == attendance.EntryAct, err
+	return act.Kind, err
 }

@@ -1,6 +1,6 @@
 // Package undo takes back an act on behalf of a caller. An act is what one press did: a roll call, an entry on a
-// person's day, leave for a group, a departure from the school, an import or a removal. The seq (sequence number) of
-// any of its events addresses it.
+// person's day, leave for a group, a departure from the school, an import, a removal or the link of an unknown card.
+// The seq (sequence number) of any of its events addresses it.
 //
 // Package store plans what an undo reverts, and the state machine carries that out. This package checks the caller's
 // permissions, describes the plan, proposes its steps, and revises the closed months.

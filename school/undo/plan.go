@@ -37,6 +37,7 @@ const (
 	Class      What = "class"      // a pupil returns to a class
 	Membership What = "membership" // any other change of a person's groups
 	Account    What = "account"    // a person's name, role or numbers
+	Badge      What = "badge"      // a linked card or PIN is free again
 	Person     What = "person"     // a person whom the act created is removed
 	Group      What = "group"      // a group that the act created is deleted
 	RollCall   What = "roll_call"
@@ -51,8 +52,8 @@ const (
 
 // Whats has all subjects, in the order in which a page lists them.
 var Whats = []What{
-	Departure, Class, Membership, Account, Person, Group, RollCall, Mark, CheckIn, Note, Correction, Duty, Guardian,
-	Totals,
+	Departure, Class, Membership, Account, Badge, Person, Group, RollCall, Mark, CheckIn, Note, Correction, Duty,
+	Guardian, Totals,
 }
 
 var whatOfFact = map[attendance.FactKind]What{
@@ -89,11 +90,14 @@ func plan(s *access.Scope, act Act) (Plan, error) {
 		if err != nil {
 			return Plan{}, err
 		}
+		if act.Kind == attendance.CardLinkAct && x.Kind == store.AccountRevert {
+			change.What, change.UserID = Badge, act.UserID
+		}
 		p.Changes = append(p.Changes, change)
 		if x.Stays {
 			continue
 		}
-		if err := checkRevert(s, x); err != nil {
+		if err := checkRevert(s, act, x); err != nil {
 			return Plan{}, err
 		}
 		if err := closed.addRevert(x, since); err != nil {
@@ -194,6 +198,9 @@ func (p Plan) Users() (ids []uint64) {
 // it is reverted, and no reason is needed.
 func (p Plan) IsSmall() bool {
 	if p.Kind == attendance.RollCallAct || p.Kind == attendance.ImportAct {
+		return false
+	}
+	if p.Kind == attendance.CardLinkAct && len(p.Changes) > 2 { // The card has more than one scan.
 		return false
 	}
 	return len(p.Users()) == 1 && p.Reverted() == len(p.Changes) && len(p.Closed) == 0

@@ -36,7 +36,7 @@ func ofLog(s *source) map[string]values {
 		values{"note"}.joined(s.from(rules, "noteStateNames")),
 	)
 	others := s.among(log, "import many moved removed appointed dismissed graduated switched_on switched_off "+
-		"messages_sent messages_unsent unlisted user.removed")
+		"messages_sent messages_unsent unlisted user.removed card_linked")
 	return map[string]values{
 		"deed.*":      types.but("fact.created fact.updated fact.deleted").and(facts, s.actions(), others),
 		"log.act.*":   s.from(rules, "actNames"),

@@ -271,7 +271,7 @@ func (s *Pages) linkCard(r *page.Request, in *page.Form, _ *CardOwner) (page.Nex
 		return nil, err
 	}
 	if replaces {
-		return page.Done(paths.Desk, "card_relinked").Naming(page.Details{User: user}), nil
+		return page.Done(paths.Desk, "card_relinked").Naming(page.Details{User: user}).Undoable(in.Key), nil
 	}
-	return page.Done(paths.Desk, "card_linked").Naming(page.Details{User: user}), nil
+	return page.Done(paths.Desk, "card_linked").Naming(page.Details{User: user}).Undoable(in.Key), nil
 }

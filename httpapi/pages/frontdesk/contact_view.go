@@ -45,6 +45,8 @@ type UntoldRow struct {
 	Type, Fault string
 	// Unsure reports whether the message may have arrived nevertheless.
 	Unsure bool
+	// IsPresent reports whether the pupil is present, although the last message said otherwise.
+	IsPresent bool
 	// Holds lists the reasons why the message is held back.
 	Holds []NoticeHold
 

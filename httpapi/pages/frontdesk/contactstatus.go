@@ -172,7 +172,7 @@ func (t *ContactStatuses) row(status notices.ContactStatus, back string) UntoldR
 		Told:    t.told(status), Name: status.Pupil, Class: status.Class,
 		Type: message.Type(), Fault: message.Fault, Unsure: message.Unsure > 0, Holds: holds(t.zone, status.Holds),
 		MaySend: status.MaySend(), DayPath: t.days[pupilDay{status.UserID, status.Day}],
-		Contact: t.contacts[status.UserID],
+		Contact: t.contacts[status.UserID], IsPresent: status.IsPresent,
 	}
 	if status.Day != t.today {
 		row.OtherDay = status.Day.Time()

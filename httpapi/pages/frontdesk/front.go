@@ -89,7 +89,7 @@ func (s *Pages) readDesk(r *page.Request, d *DeskBoard) (hours url.Values, err e
 		b.tooMany = d.IsWhole
 		lists = b.sortIntoLists(rolls, d.People)
 		return errors.Join(b.readLists(lists, d), b.search(rolls, d), b.readUnknownCards(s.FormerCards, d),
-			readGaps(tx, classes, d), s.readContactStatuses(tx, rolls, statuses))
+			b.readLinkedCards(d), readGaps(tx, classes, d), s.readContactStatuses(tx, rolls, statuses))
 	})
 	if err != nil {
 		return hours, err
@@ -215,7 +215,7 @@ func (s *Pages) readInside(r *page.Request, d *Inside) error {
 			for _, m := range roll.Members {
 				where := b.Where(m)
 				// List each person once, and skip those who are known to be outside.
-				if listed[m.ID] || !where.MayBeInside() && !m.IsUnknown() {
+				if listed[m.ID] || !where.MayBeInside() && !m.IsUnknown() && !m.IsUnaccounted(where) {
 					continue
 				}
 
@@ -253,9 +253,12 @@ func (s *Pages) readInside(r *page.Request, d *Inside) error {
 // EntryUndo returns the button that undoes an entry about one person. An entry that came with a roll call or with leave
 // for a group gets none, because the button would take back the entries about all the others, too.
 func EntryUndo(tx *access.Scope, seq uint64) (ui.Undo, error) {
-	isEntry, err := undo.IsEntry(tx, seq)
-	if err != nil || !isEntry {
+	kind, err := undo.KindOf(tx, seq)
+	if err != nil || !undo.IsAboutOne(kind) {
 		return ui.Undo{}, err
+	}
+	if kind == attendance.CardLinkAct {
+		return page.UndoButton(tx, seq, "card.unlink")
 	}
 	return page.UndoButton(tx, seq, "")
 }

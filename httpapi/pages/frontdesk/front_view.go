@@ -32,7 +32,8 @@ type DeskBoard struct {
 	Cards []UnknownCard
 	// AllCards is the number of such check-ins. Cards may omit some.
 	AllCards int
-	Disputed []ui.Link // pupils about whom two teachers disagree
+	Linked   []LinkedCard // the latest first
+	Disputed []ui.Link    // pupils about whom two teachers disagree
 	// Untaken lists the classes whose session is running, and whose attendance is not taken.
 	Untaken []ui.Untaken
 	// Gaps lists the classes for which no lesson is entered in the running period.

@@ -127,3 +127,24 @@ func TestRetractionWhoseAttendanceCodeIsAbsentAgainAsksForACall(t *testing.T) {
 		fmt.Sprintf(`{"user_id":3,"date":%q,"code":"sick","reason":"seen"}`, world.Monday))
 	world.WantAbsent(t, s.Page(world.AdminID, "/desk/messages"), call)
 }
+
+func TestPresenceAfterARetractionAsksForACall(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchool(t)
+	s.AddGuardian(world.AniID, world.AnisPhone)
+	s.AddNotice(world.Monday, world.AniID, attendance.NoticeSent, "")
+	day, _ := attendance.ParseDay(world.Monday)
+	key := attendance.NoticeKey{
+		UserID: world.AniID, Day: day, Session: 1, About: attendance.Absent, Phone: world.AnisPhone,
+	}
+	s.Node.SetUp(t, attendance.PutFact{Content: attendance.Notice{
+		NoticeKey: key.Retraction(), GroupID: 1, Code: attendance.NotYet, State: attendance.NoticeSent,
+	}})
+	s.CheckInAt("08:30", world.AniID, "in")
+
+	const call = "The pupil is present, but the last message said otherwise."
+	s.WantWords(world.AdminID, "/desk", "Needs action", "Ani")
+	s.WantWords(world.AdminID, "/desk/messages", call)
+	s.Press(world.AdminID, "/desk/messages", "told")
+	s.WantWords(world.AdminID, "/desk/messages", "!"+call)
+}

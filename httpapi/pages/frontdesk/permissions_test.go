@@ -310,7 +310,11 @@ func TestEvacuationListFollowsTheLatestSighting(t *testing.T) {
 		"present by hand after leaving":  {[]world.Step{tap("11:00", "out"), at("11:30"), byHand}, false},
 		"the morning corrected at night": {[]world.Step{tap("13:00", "in"), tap("17:00", "out"), at("18:00"), byHand}, false},
 		"sick, but not checked out":      {[]world.Step{in, at("09:00"), world.Correct(`"code":"sick"`)}, true},
-		"checked in by a friend":         {[]world.Step{in, at("07:20"), world.Correct(`"in":"none"`)}, false},
+		"checked in by a friend":         {[]world.Step{in, at("07:20"), world.Correct(`"in":"none"`)}, true},
+		"checked in by a friend, absent": {
+			[]world.Step{in, at("07:20"), world.Correct(`"in":"none","code":"absent"`)}, false,
+		},
+		"discarded in the morning": {[]world.Step{in, at("07:20"), world.Correct(`"in":"none"`), at("13:05")}, true},
 		"corrected to absent, then came": {
 			[]world.Step{at("07:20"), world.Correct(`"code":"absent"`), tap("09:00", "in")}, true,
 		},

@@ -5,12 +5,15 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/pages/page"
+	"github.com/hadir-school/hadir/httpapi/pages/schoolday"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/undo"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // When a device reads a card that belongs to no user, the front desk (the teacher on duty) sees it in a list, and can
-// find out whose card it is. This file builds that list.
+// find out whose card it is. This file builds that list, and the list of the links that can be undone.
 
 // readUnknownCards lists the badges (cards or PINs) that were used at a device but belong to no user, each with its
 // first check-in. It covers today, and a night session that is still running.
@@ -27,6 +30,30 @@ func (b Rows) readUnknownCards(cards *people.FormerCards, d *DeskBoard) error {
 			return err
 		}
 		d.Cards = append(d.Cards, row)
+	}
+	return nil
+}
+
+// readLinkedCards lists today's latest links of unknown badges. The printed report omits them.
+func (b Rows) readLinkedCards(d *DeskBoard) error {
+	if d.IsWhole {
+		return nil
+	}
+	links, err := undo.CardLinks(b.Tx, b.since, maxDeskRows)
+	if err != nil {
+		return err
+	}
+	for _, link := range links {
+		name, err := page.NamesOf(b.Tx)(link.UserID)
+		if err != nil {
+			return err
+		}
+		class, err := schoolday.ClassOf(b.Tx, link.UserID)
+		if err != nil {
+			return err
+		}
+		at := page.Zone(b.Tx.Params().Zone).Local(link.At)
+		d.Linked = append(d.Linked, LinkedCard{Name: name, Class: class, At: at, Undo: ui.Undo{Seq: link.ID}})
 	}
 	return nil
 }

@@ -1,6 +1,10 @@
 package frontdesk
 
-import "time"
+import (
+	"time"
+
+	"github.com/hadir-school/hadir/ui"
+)
 
 // Badge identifies a person to a device. It is a card, or a PIN: the person's number on an attendance machine.
 type Badge struct {
@@ -21,4 +25,11 @@ type UnknownCard struct {
 
 	IsReplaced bool   // the card has belonged to a person who is still at the school
 	Former     string // that person's name, if she is a pupil
+}
+
+// LinkedCard is an unknown badge that was linked to a person today.
+type LinkedCard struct {
+	Name, Class string
+	At          time.Time // the time of the link
+	Undo        ui.Undo
 }

@@ -3,6 +3,7 @@ package frontdesk_test
 import (
 	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/google/uuid"
@@ -165,4 +166,36 @@ func TestClassPageClaimsNobodyAtSchoolAfterItsEnd(t *testing.T) {
 	s.WantWords(world.TeacherID, "/groups/1", "2 of 2 have come today", "Came today 2 Ani",
 		"!"+texttest.English(t, "class.at_school", 1), "!"+texttest.English(t, "class.out"))
 	s.WantWords(world.TeacherID, "/", "2 of 2 here")
+}
+
+func TestDiscardedArrivalStaysOnTheEvacuationListUntilStaffSayThatSheIsAway(t *testing.T) {
+	t.Parallel()
+	correct := func(s world.School, fields string) {
+		s.Must(world.AdminID, "POST /corrections",
+			fmt.Sprintf(`{"user_id":3,"date":%q,"reason":"lent card",%s}`, world.Monday, fields))
+	}
+	for name, settle := range map[string]func(world.School){
+		"corrected to A": func(s world.School) { correct(s, `"code":"absent"`) },
+		"checked out":    func(s world.School) { s.CheckInAt("09:30", world.AniID, "out") },
+		"marked absent": func(s world.School) {
+			s.Must(world.AdminID, "POST /roll-calls",
+				fmt.Sprintf(`{"group_id":1,"date":%q,"marks":[{"user_id":3,"code":"absent"}]}`, world.Monday))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s, _ := newSchoolAtNine(t)
+			correct(s, `"in":"none"`)
+			s.WantAni(world.Monday, "absent corrected")
+			world.WantParts(t, notKnown(s), "Ani")
+
+			settle(s)
+			s.WantWords(world.AdminID, "/desk/inside", "!Ani")
+		})
+	}
+}
+
+// notKnown returns the words of the evacuation list from its part "Not known" on.
+func notKnown(s world.School) string {
+	_, words, _ := strings.Cut(world.WordsOf(s.Page(world.AdminID, "/desk/inside")), "Not known")
+	return words
 }

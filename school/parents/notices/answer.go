@@ -147,9 +147,10 @@ func (a Answer) settle(p plan, t ContactStatus) (changed []store.Notice) {
 		}
 	}
 	if len(t.Unsent) == 0 && t.Status.IsOpen() {
-		n := p.find(a.byHand())
+		about := t.Message()
+		n := p.find(about.NoticeKey)
 		n.Notice = attendance.Notice{
-			NoticeKey: a.byHand(), GroupID: t.GroupID, Code: attendance.Absent, State: state,
+			NoticeKey: about.NoticeKey, GroupID: t.GroupID, Code: about.Code, State: state,
 			Due: p.now, Expires: p.now,
 		}
 		changed = append(changed, n)

@@ -87,7 +87,8 @@
 //     because the pupil may know the link. If the confirmation to the father fails at 07:30, he still gets the
 //     absence message at 08:00.
 //   - A remote check-in never triggers an arrival or departure message; see [attendance.Remoteness].
-//   - A passage is retracted if its arrival or departure is taken back before the session closes.
+//   - A passage is retracted if its arrival or departure is taken back before the session closes. If the pupil is
+//     then found present, one more retraction says so, unless another message does.
 //   - Passages yield to all other notices that are ready. The configured pause after a passage delays only the next
 //     passage.
 //   - An upgrade alone causes neither a message nor a retraction.
@@ -101,7 +102,8 @@
 //
 //   - Sending is not atomic with the log. If the gateway's response is lost, a guardian may receive a message twice.
 //   - A message is retracted at most once. If a pupil is reported absent at 08:00, corrected to present at 08:20, and
-//     to absent again at 09:00, no third message is sent. The front desk must call the guardian.
+//     to absent again at 09:00, no third message is sent. The front desk must call the guardian. It also gets an open
+//     item if the pupil is present after a retraction that said otherwise.
 //   - A card reader that uses the API sends no heartbeat. If it sends a check-in at 06:30 and fails at 06:35, it
 //     causes no hold until it starts to deliver its backlog.
 //   - A guardian's pending leave request suppresses a notice. Any other request only holds the notice, so that the

@@ -82,6 +82,10 @@ func (p plan) passage(phone attendance.PhoneNumber) store.Notice {
 		n.Topic, n.Due = p.unreportedPassage(n.NoticeKey, last)
 		n.Expires = n.Due + passageLife
 	}
+	if (n.Topic == 0 || p.now >= n.Expires) && p.isRetractionOutdated(last) {
+		n.Topic, n.Session = last.Topic, 0
+		n.Due, n.Expires = last.Due, p.closes(p.sessionOf(last))
+	}
 	if n.Topic == 0 || p.now >= n.Expires {
 		return store.Notice{}
 	}
@@ -113,17 +117,55 @@ func (p plan) isMisreported(passage store.Notice) bool {
 	return m.LeftAt == 0 && !slices.ContainsFunc(p.facts.Records, isSince)
 }
 
+// isRetractionOutdated reports whether last has retracted an arrival, and the pupil has been found present since, so
+// that one more retraction must say so. For example, a wrong card link is undone at 07:00, and the teacher marks the
+// pupil present at 07:15, which is no arrival.
+func (p plan) isRetractionOutdated(last store.Notice) bool {
+	if last.Topic != attendance.ArrivalTopic || last.Session != 0 || !last.MayHaveArrived() {
+		return false
+	}
+	arrival := p.retractedBy(last)
+	key := arrival.NoticeKey
+	isSecond := arrival.Number != last.Number-1 // last is already that further retraction.
+	if isSecond || key.Session == 0 || !p.has(key.Session) {
+		return false
+	}
+	m := p.reported(key.Session)
+	if !m.Code.IsAttending() || p.isToldOtherwise(key) {
+		return false
+	}
+	if m.ArrivedAt != 0 {
+		return true
+	}
+
+	// A bulletin stores no code, so compute the one that last has stated.
+	then := p.facts
+	then.Entered = slices.DeleteFunc(slices.Clone(then.Entered), func(f attendance.Fact) bool {
+		return f.Seq > last.Seq
+	})
+	then.Observations = slices.DeleteFunc(slices.Clone(then.Observations), func(o attendance.Observed) bool {
+		return o.Seq > last.Seq
+	})
+	marks := attendance.Evaluate(then, p.day, 0).Marks
+	return int(key.Session) <= len(marks) && !marks[key.Session-1].Code.IsAttending()
+}
+
+// retractedBy returns the passage that a retraction is about; zero if it is no longer stored.
+func (p plan) retractedBy(n store.Notice) (passage store.Notice) {
+	for _, x := range p.bulletinsTo(n.Phone) {
+		if x.Topic == n.Topic && x.Day == n.Day && x.Session != 0 && passage.Number < x.Number && x.Number < n.Number {
+			passage = x
+		}
+	}
+	return passage
+}
+
 // sessionOf returns the session that a notice is about. For the retraction of a passage, it is that of the passage.
 func (p plan) sessionOf(n store.Notice) uint8 {
 	if !retractsPassage(n.NoticeKey) {
 		return n.Session
 	}
-	for _, x := range p.bulletinsTo(n.Phone) {
-		if x.Topic == n.Topic && x.Day == n.Day && x.Number == n.Number-1 {
-			return x.Session
-		}
-	}
-	return 1
+	return max(p.retractedBy(n).Session, 1)
 }
 
 // lastAttended returns the last session for which the pupil has arrived; 0 for none. A session with the code Absent

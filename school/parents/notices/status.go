@@ -33,7 +33,7 @@ const (
 	StatusStuck     Status = "stuck"     // the gateway fails, and the sender keeps trying
 	StatusFailed    Status = "failed"    // the sender has given up
 	StatusExpired   Status = "expired"   // the session has ended without a message
-	StatusRetracted Status = "retracted" // the last message names another code, and the pupil is absent again
+	StatusRetracted Status = "retracted" // the retraction is wrong by now: the pupil is absent again, or present
 	StatusNoNumber  Status = "no_number" // no guardian has a mobile number
 )
 
@@ -59,6 +59,14 @@ func (m PupilSession) byHand() attendance.NoticeKey {
 	return attendance.NoticeKey{UserID: m.UserID, Day: m.Day, Session: m.Session, About: attendance.Absent}
 }
 
+// presenceByHand is like byHand, for a pupil who is present after all. Its key is that of a retracted lateness, which
+// neither suppresses nor outdates a later message about an absence.
+func (m PupilSession) presenceByHand() attendance.NoticeKey {
+	key := m.byHand().Retraction()
+	key.About = attendance.Late
+	return key
+}
+
 // ContactStatus states whether the parents were notified about one session of a pupil, and which messages have yet to
 // be sent.
 type ContactStatus struct {
@@ -67,6 +75,7 @@ type ContactStatus struct {
 	Pupil, Class string // names
 	GroupID      uint64
 	IsReadOnly   bool // the caller, such as the principal, may see it but not act on it
+	IsPresent    bool // the status is StatusRetracted because the pupil is present
 
 	// ToldAt is when the gateway took a message about the absence, or a person told the parents; 0 for neither. It may
 	// be set in an open item: the father's message left at 08:05, and the mother's number is wrong.
@@ -80,9 +89,12 @@ type ContactStatus struct {
 	Holds  []Hold // set by [ContactStatuses.ApplyHolds]
 }
 
-// Message returns the most urgent one of the unsent messages. Without one, it returns a notice about the absence that
-// has no state.
+// Message returns the most urgent one of the unsent messages. Without one, it returns a notice about the absence or the
+// presence that has no state.
 func (t ContactStatus) Message() attendance.Notice {
+	if t.IsPresent {
+		return attendance.Notice{NoticeKey: t.presenceByHand(), Code: attendance.Present}
+	}
 	if len(t.Unsent) == 0 {
 		return attendance.Notice{NoticeKey: t.byHand(), Code: attendance.Absent}
 	}
@@ -196,6 +208,8 @@ func (p plan) contactStatus(session uint8, isEnabled bool) ContactStatus {
 		t.Status = StatusWaiting
 	case told != "":
 		t.Status = told
+	case p.isPresenceUntold(session):
+		t.Status, t.IsPresent = StatusRetracted, true
 	case p.isUnknown(session) && isEnabled:
 		t.Status = StatusNotTaken
 	case p.mark(session).Code == attendance.Absent && isEnabled:
@@ -284,4 +298,35 @@ func (p plan) lastTold(session uint8) (Status, attendance.Millis) {
 		return StatusDiscarded, 0
 	}
 	return "", 0
+}
+
+// isPresenceUntold reports whether a pupil is present or late, while the last word to one of the phones says otherwise,
+// and no message can follow.
+//
+// A lateness is reported at 07:20 because of another pupil's card, and retracted at 07:30: "not recorded as present".
+// The teacher marks the pupil present at 07:40. The status is then StatusRetracted until a person decides.
+func (p plan) isPresenceUntold(session uint8) bool {
+	if !p.reported(session).Code.IsAttending() {
+		return false
+	}
+	return slices.ContainsFunc(p.phones, func(phone attendance.PhoneNumber) bool {
+		var last store.Notice
+		isRetracted := false
+		for _, n := range p.notices {
+			isWord := n.MayHaveArrived() || n.State.IsDecided()
+			if n.Session != session || !isWord || n.Phone != phone && n.Phone != "" {
+				continue
+			}
+			isRetracted = isRetracted || n.Retracts
+			if n.Seq > last.Seq {
+				last = n
+			}
+		}
+
+		isWrong := isRetracted && !last.Code.IsAttending() && last.State != attendance.NoticeDiscarded
+		return isWrong && !slices.ContainsFunc(p.bulletinsTo(phone), func(n store.Notice) bool {
+			// A later message about an arrival or a departure has brought the news.
+			return isPassage(n) && n.Day == p.day && n.Session == session && n.Seq > last.Seq && n.MayHaveArrived()
+		})
+	})
 }

@@ -204,3 +204,53 @@ func TestParentsWhoWereToldInPersonGetNoMessage(t *testing.T) {
 	s.wantStatuses("1 told", "11 told")
 	s.wantTaken()
 }
+
+func TestPresenceAfterARetractionIsOpenUntilAPersonHasTold(t *testing.T) {
+	s := newSchool(t)
+	s.configure(func(c *Settings) { c.Lateness = true })
+	s.jump("06:50")
+	s.arrive(allBut(1)...)
+	s.jump("07:20")
+	entry := s.DoAs(office, attendance.CheckIn{UserID: 1, Kind: attendance.In})
+	s.runUntil("07:23")
+	s.undo(entry.Seq)
+	s.runUntil("07:25")
+	s.wantOpen()
+
+	present := s.correct(1, attendance.Present)
+	s.runUntil("07:28")
+	s.wantStatuses("1 retracted")
+	s.wantOpen(1)
+	s.settle(1, Told)
+	s.wantOpen()
+	s.wantTaken("p1 late", "p1 is not recorded as present yet, and may still come")
+
+	// The call was about her presence, so an absence still gets its message.
+	s.remove(attendance.CorrectionFact, present)
+	s.jump("07:58")
+	s.runUntil("08:02")
+	s.wantTaken("p1 absent")
+	s.wantStatuses("1 sent")
+}
+
+func TestPresenceAfterARetractedAbsenceIsOpenUnlessAMessageReportsIt(t *testing.T) {
+	for _, reportsLateness := range []bool{false, true} {
+		s := newSchool(t)
+		s.configure(func(c *Settings) { c.Lateness = reportsLateness })
+		s.jump("08:05")
+		s.miss(1)
+		call := s.Meta().Seq
+		s.runUntil("08:07")
+		s.undo(call)
+		s.runUntil("08:09")
+		s.wantOpen()
+
+		s.arrive(1)
+		s.runUntil("08:12")
+		if reportsLateness {
+			s.wantOpen()
+		} else {
+			s.wantOpen(1)
+		}
+	}
+}

@@ -109,3 +109,22 @@ func TestUndoneDepartureReportsNoAbsence(t *testing.T) {
 		s.wantTaken()
 	}
 }
+
+func TestPresenceAfterARetractedArrivalIsReportedOnce(t *testing.T) {
+	const notYet, present = "p1 is not recorded as present yet, and may still come", "p1 is recorded as present"
+	for _, isMarkedFirst := range []bool{false, true} {
+		s := newFollowedSchool(t, []uint64{1})
+		s.jump("06:40")
+		entry := s.DoAs(office, attendance.CheckIn{UserID: 1, Kind: attendance.In})
+		s.runUntil("06:45")
+		s.undo(entry.Seq)
+		want := []string{"p1 in 06:40", present}
+		if !isMarkedFirst {
+			s.runUntil("06:50")
+			want = []string{"p1 in 06:40", notYet, present}
+		}
+		s.correct(1, attendance.Present)
+		s.runUntil("07:00")
+		s.wantPassages(want...)
+	}
+}
