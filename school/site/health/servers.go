@@ -65,7 +65,10 @@ func ofStatus(s cluster.Status) (v Status) {
 	isMissed := func(n cluster.NodeStatus) bool { return n.Voter && isOut(n) }
 	isStopped := len(s.Nodes) > 0 && servers.OutlookOf(s) == servers.Stopped
 	isStuck := func(n cluster.NodeStatus) bool { return n.Stall != "" && (n.Name == s.Node || n.Name == s.Leader) }
+	recovered := refusedBy(s, cluster.OtherEpoch)
 	switch {
+	case len(recovered) > 0: // Starting the other servers that were left behind would form a second cluster.
+		v.add("left_behind", Stopping, s.Node, strings.Join(recovered, ", "))
 	case s.Starting:
 		v.add("starting", Stopping)
 	case isStopped && slices.ContainsFunc(s.Nodes, isMissed):
@@ -119,6 +122,16 @@ func slowNodes(s cluster.Status, delay func(cluster.NodeStatus) time.Duration) (
 	return strings.Join(slow, ", "), longest
 }
 
+// refusedBy returns the names of the nodes with which this node cannot talk because of cause.
+func refusedBy(s cluster.Status, cause cluster.Cause) (names []string) {
+	for _, r := range s.Refusals {
+		if r.Cause == cause {
+			names = append(names, r.Node)
+		}
+	}
+	return names
+}
+
 // addBlocked adds the connections that are blocked in one direction, from this node and to it.
 func (v *Status) addBlocked(s cluster.Status) {
 	level := Warning
@@ -126,14 +139,10 @@ func (v *Status) addBlocked(s cluster.Status) {
 	if slices.ContainsFunc(s.Nodes, isNeeded) {
 		level = Grave
 	}
-	names := make(map[cluster.Cause][]string)
-	for _, r := range s.Refusals {
-		names[r.Cause] = append(names[r.Cause], r.Node)
-	}
-	if from := names[cluster.BlockedFrom]; len(from) > 0 {
+	if from := refusedBy(s, cluster.BlockedFrom); len(from) > 0 {
 		v.add("blocked", level, s.Node, strings.Join(from, ", "))
 	}
-	for _, to := range names[cluster.BlockedTo] {
+	for _, to := range refusedBy(s, cluster.BlockedTo) {
 		v.add("blocked", level, to, s.Node)
 	}
 }

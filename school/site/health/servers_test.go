@@ -111,3 +111,13 @@ func TestServerWithAnotherHistoryIsGraveAndNotCalledDown(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+func TestServerLeftBehindByARecoveryIsNotToldToStartTheOthers(t *testing.T) {
+	t.Parallel()
+	s := healthyStatus()
+	s.Leader, s.Nodes[1].Reachable, s.Nodes[2].Reachable = "", false, false
+	s.Refusals = []cluster.Refusal{{Node: "n3", Cause: cluster.OtherEpoch}}
+	if diff := cmp.Diff(Status{{"left_behind", Stopping, []any{"n1", "n3"}}}, ofStatus(s)); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
