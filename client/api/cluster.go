@@ -62,6 +62,7 @@ type Node struct {
 	State         string   `json:"state"`
 	Voter         bool     `json:"voter"`
 	Replica       bool     `json:"replica"`
+	Paired        bool     `json:"paired"` // it gets a vote only if the number of voters is then odd
 	Reachable     bool     `json:"reachable"`
 	LastContactMS *float64 `json:"last_contact_ms"`
 	Applied       uint64   `json:"applied"`

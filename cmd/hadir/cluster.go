@@ -161,7 +161,7 @@ func missing(v api.Cluster) error {
 			return fmt.Errorf("%s has damaged data", n.ID)
 		case n.Lag > maxLag:
 			return fmt.Errorf("%s is %d events behind", n.ID, n.Lag)
-		case !n.Voter && !n.Replica: // A replica is a permanent non-voter. Any other node awaits its promotion.
+		case !n.Voter && !n.Replica && !lacksPartner(v, n):
 			return fmt.Errorf("%s has no vote yet", n.ID)
 		}
 	}
@@ -169,6 +169,21 @@ func missing(v api.Cluster) error {
 		return errors.New("the leader does not report all nodes as healthy yet")
 	}
 	return nil
+}
+
+// lacksPartner reports whether a non-voter must remain one until another server joins, because the number of voters
+// would be even.
+func lacksPartner(v api.Cluster, n api.Node) bool {
+	var voters, candidates int
+	for _, other := range v.Nodes {
+		switch {
+		case other.Voter:
+			voters++
+		case !other.Replica:
+			candidates++
+		}
+	}
+	return n.Paired && voters%2 == 1 && candidates == 1
 }
 
 func writeStatus(out io.Writer, v api.Cluster) error {

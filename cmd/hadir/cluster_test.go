@@ -37,6 +37,8 @@ func TestMissingNamesWhatIsIncomplete(t *testing.T) {
 		{"healthy data", func(v *api.Cluster) { v.Nodes[1].Damaged = true }, "n2 has damaged data"},
 		{"events", func(v *api.Cluster) { v.Nodes[1].Lag++ }, "n2 is 501 events behind"},
 		{"a vote", func(v *api.Cluster) { v.Nodes[2].Replica = false }, "n3 has no vote yet"},
+		{"a third vote", func(v *api.Cluster) { v.Nodes[2].Replica, v.Nodes[2].Paired = false, true }, "n3 has no vote"},
+		{"only a partner", func(v *api.Cluster) { v.Nodes[1].Voter, v.Nodes[1].Paired = false, true }, ""},
 		{"the health report", func(v *api.Cluster) { v.Health = nil }, "healthy"},
 	} {
 		got := ""

@@ -35,6 +35,7 @@ type nodeView struct {
 	Level         uint32   `json:"level"`
 	StartedAt     web.Time `json:"started_at"`
 	Replica       bool     `json:"replica"`
+	Paired        bool     `json:"paired"`
 	Healthy       bool     `json:"healthy"`
 	DiskLow       bool     `json:"disk_low"`
 	DiskFree      uint64   `json:"disk_free_bytes"`
@@ -127,7 +128,8 @@ func (l *Live) ClusterView() ClusterView {
 			ID: n.Name, ServerID: n.ID, Address: n.Address, HTTP: n.HTTP, State: string(n.State), Voter: n.Voter,
 			Reachable: n.Reachable, LastContactMS: contact(n.LastContact), Commit: n.Commit, Applied: n.Applied, Seq: n.Seq,
 			Lag: n.Lag, Connections: connections[n.Name], Outbox: queued[n.Name], Version: n.Version, Level: n.Level,
-			StartedAt: web.TimeOf(n.StartedAt), Replica: n.Replica, Healthy: n.Healthy, DiskLow: n.DiskLow, DiskFree: n.DiskFree,
+			StartedAt: web.TimeOf(n.StartedAt), Replica: n.Replica, Paired: n.Paired,
+			Healthy: n.Healthy, DiskLow: n.DiskLow, DiskFree: n.DiskFree,
 			Stall: string(n.Stall), Damaged: n.Damaged,
 			LogWriteMS: milliseconds(n.LogWrite), SlowDisk: n.SlowDisk,
 			RoundTripMS: milliseconds(n.RoundTrip), SlowLink: n.SlowLink,

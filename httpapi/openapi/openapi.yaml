@@ -7807,6 +7807,10 @@ components:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
           description: Start time; null when unknown.
         replica: {type: boolean, description: True for a permanent read replica., examples: [false]}
+        paired:
+          type: boolean
+          description: True if the node gets a vote only when the number of voters is then odd.
+          examples: [false]
         healthy: {type: boolean, description: True if the leader reports this node as healthy., examples: [true]}
         disk_low:
           type: boolean
