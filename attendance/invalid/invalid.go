@@ -97,6 +97,7 @@ const (
 	Masked        Code = "masked"
 	Common        Code = "common"
 	Taken         Code = "taken"
+	TakenSerial   Code = "taken_serial"
 	NoUser        Code = "no_user" // id
 	Student       Code = "student" // id
 	Teaches       Code = "teaches"
@@ -340,18 +341,19 @@ var texts = map[Code]string{
 	NotHeaders:  "is not a list of lines such as Name: value",
 	NotBody:     "is neither JSON with the placeholders in quotation marks nor a form such as to={phone}&text={text}",
 
-	Email:      "needs the form name@domain",
-	NotWord:    "has a space or a character outside ASCII",
-	NotCard:    "is not the number of a card, such as 0563537489",
-	Masked:     "is masked by asterisks: send the whole number",
-	Common:     "is among the most common passwords",
-	Taken:      "belongs to another person",
-	NoUser:     "names user %v, who does not exist",
-	Student:    "names user %v, who is a student",
-	LastAdmin:  "would leave no administrator",
-	Teaches:    "cannot be student while the person is responsible for a group",
-	NewGroup:   "is only for an existing group",
-	ManyGroups: "names the group %q, of which there are several",
+	Email:       "needs the form name@domain",
+	NotWord:     "has a space or a character outside ASCII",
+	NotCard:     "is not the number of a card, such as 0563537489",
+	Masked:      "is masked by asterisks: send the whole number",
+	Common:      "is among the most common passwords",
+	Taken:       "belongs to another person",
+	TakenSerial: "belongs to another machine",
+	NoUser:      "names user %v, who does not exist",
+	Student:     "names user %v, who is a student",
+	LastAdmin:   "would leave no administrator",
+	Teaches:     "cannot be student while the person is responsible for a group",
+	NewGroup:    "is only for an existing group",
+	ManyGroups:  "names the group %q, of which there are several",
 
 	ClassExists:   "is the name of the class %q",
 	InClosedMonth: "must be after the closed month %v",

@@ -62,8 +62,8 @@ func (c *recoverCmd) Run(proc *process) error {
 	fmt.Fprintf(proc.stdout, "previous files: %s\n", done.Before)
 	next := "Start this node as before: it is the whole cluster now."
 	if len(done.Lost) > 0 {
-		next += fmt.Sprintf(" Empty the data directories of the other nodes (%s) before you start them: "+
-			"they join as new nodes.", strings.Join(done.Lost, ", "))
+		next += fmt.Sprintf(" Do not start the other nodes (%s) with their old data: "+
+			"see \"Start a node empty\" in docs/operate/replace.md.", strings.Join(done.Lost, ", "))
 	}
 	_, err = fmt.Fprintln(proc.stdout, next)
 	return err

@@ -178,7 +178,7 @@ func (p *People) CreateToken(ctx context.Context, c *access.Caller, key string, 
 	b.Hash = hash[:]
 	result, err := c.Change(ctx, key, b)
 	if b.Serial != "" && problem.IsCode(err, problem.Code(attendance.TokenTaken.String())) {
-		err = problem.InvalidField("serial", invalid.Taken)
+		err = problem.InvalidField("serial", invalid.TakenSerial)
 	}
 	if err != nil {
 		return t, "", err
