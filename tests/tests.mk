@@ -177,9 +177,9 @@ pebble: $(PEBBLE)
 	@echo "$$PWD/$(PEBBLE)"
 
 .PHONY: screenshots
-screenshots: assets ## Generator: capture every page into screenshots/ (needs Chromium)
+screenshots: assets ## Generator: capture every page into screenshots/ (needs Chromium and MariaDB)
 	go run ./tests/browser/screenshots
 
 .PHONY: pictures
-pictures: assets ## Generator: retake the screenshots in the manual and the README (needs Chromium and the font Roboto)
+pictures: assets ## Generator: retake the screenshots in the manual and the README (needs Chromium, MariaDB and the font Roboto)
 	go run ./tests/browser/screenshots -manual -dir docs

@@ -79,9 +79,19 @@ func run(ctx context.Context, dir string, langs []string, manual bool) (err erro
 			}
 		}
 	}
+	// The Servers page shows the whole system only with a database.
+	mysql, err := harness.StartMySQL(ctx, tmp)
+	if err != nil {
+		return err
+	}
+	defer mysql.Close()
+	exportURL, err := mysql.Account(ctx, "hadir", "screenshots")
+	if err != nil {
+		return err
+	}
 	s.shift = time.Until(nextMorning(time.Now()))
 	demo, err := harness.StartDemo(ctx, harness.DemoOptions{
-		Bin: bin, Nodes: 3, History: 30, Full: true, Info: filepath.Join(tmp, "info.json"),
+		Bin: bin, Nodes: 3, History: 30, Full: true, MySQL: exportURL, Info: filepath.Join(tmp, "info.json"),
 		Env: []string{timeshift.Env(s.shift)},
 	})
 	if err != nil {

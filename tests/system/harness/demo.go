@@ -52,7 +52,8 @@ type DemoOptions struct {
 	Serve []string // flags for each node
 	// History is in days. With 0 no person has a check-in.
 	History int
-	Full    bool // with SQLite, and with Redis if that is installed
+	Full    bool   // with SQLite, and with Redis if that is installed
+	MySQL   string // URL of an empty database for the export; optional
 	// BuildUI lets a binary without JavaScript build it, which downloads packages.
 	BuildUI bool
 }
@@ -78,6 +79,9 @@ func StartDemo(ctx context.Context, o DemoOptions) (*Demo, error) {
 	}
 	if o.Full {
 		args = append(args, "--full")
+	}
+	if o.MySQL != "" {
+		args = append(args, "--mysql-url", o.MySQL)
 	}
 	if len(o.Serve) > 0 {
 		args = append(append(args, "--"), o.Serve...)
