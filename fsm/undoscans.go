@@ -47,7 +47,7 @@ func (a *applier) withdrawScan(e attendance.Event) ([]attendance.Event, error) {
 	}
 
 	tap, _ := e.Detail.(attendance.Tap)
-	if tap.Delta >= 0 || a.IsWithdrawn(tap.Winner) {
+	if tap.Winner == 0 || tap.Delta >= 0 || a.IsWithdrawn(tap.Winner) {
 		return nil, nil
 	}
 	record, err := a.Event(tap.Winner)

@@ -96,3 +96,39 @@ func TestUndoneCardLinkDeletesOnlyACorrectionThatJustDiscardsItsScan(t *testing.
 		}
 	}
 }
+
+func TestCardLinksOfOneUserAreUndoneNewestFirst(t *testing.T) {
+	const nextCard = "0563537555"
+	c := newGate(t)
+	before := c.school()
+	at := c.scanAfter(0, "first", aCard)
+	c.scanAfter(2, "next", nextCard)
+	first := c.linkCard(2)
+	next := c.inAct(attendance.NameAct(attendance.CardLinkAct, "next"), identify(2, attendance.Card, nextCard))
+
+	act := c.actOf(first)
+	plan := query(c, func(r *store.ReadTx) ([]store.Revert, error) { return r.PlanUndo(act) })
+	if len(plan) != 1 || !plan[0].Stays {
+		t.Errorf("the first link is undone before the one that has replaced it: %+v", plan)
+	}
+	c.wantUndo(next, "")
+	c.wantUndo(first, "")
+	c.wantSchool(before)
+	c.wantUnknown(at, 2)
+}
+
+func TestUndoneCardLinkReturnsAScanThatAwaitsAReview(t *testing.T) {
+	c := newGate(t)
+	link := c.linkCard(3)
+	o := c.readCard(2, "scan", aCard) // This gate serves only the class of user 2.
+	if o.Reason != attendance.OtherGroup {
+		t.Fatalf("the scan awaits no review: %+v", o)
+	}
+	at := c.tap(o.Seq).At
+
+	c.wantUndo(link, "")
+	c.wantUnknown(at, 1)
+	c.linkCard(2)
+	c.wantArrivals(2, at)
+	c.wantArrivals(3)
+}

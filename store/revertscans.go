@@ -39,11 +39,19 @@ func (r *ReadTx) ActsSince(kind attendance.ActKind, since attendance.Millis, lim
 }
 
 // planScans returns the reverts of the scans that have counted for a user since the change c gave her a badge. planned
-// is her account after the undo. ok is false if there are more than maxReturnedScans.
+// is her account after the undo. ok is false if the link must stay: it has more than maxReturnedScans, or a later link
+// has replaced its badge. Undoing that later link restores the badge, so it must come first.
 func (p *planner) planScans(c personChange, planned attendance.User) (all []Revert, ok bool, _ error) {
+	latest, err := p.LatestActAbout(planned.ID, attendance.CardLinkAct)
+	if err != nil {
+		return nil, false, err
+	}
 	for _, badge := range c.after.User.BadgesSince(c.before.User) {
 		if planned.Has(badge) {
 			continue
+		}
+		if latest.ID > p.act.ID && planned.Identifier(badge.Kind) != c.before.User.Identifier(badge.Kind) {
+			return nil, false, nil
 		}
 		scans, err := p.scansOf(c.before.User, badge)
 		if err != nil {
@@ -62,15 +70,15 @@ func (p *planner) planScans(c personChange, planned attendance.User) (all []Reve
 	return append(all, discards...), true, nil
 }
 
-// scansOf returns a revert for each scan of the linked badge that counts for a user, by seq. before is her account
-// before the link.
+// scansOf returns a revert for each scan of the linked badge that counts for a user or awaits her review, by seq.
+// before is her account before the link.
 func (p *planner) scansOf(before attendance.User, linked attendance.Identifier) (all []Revert, _ error) {
 	link, err := p.NamedCommandOf(p.act.ID)
 	if err != nil {
 		return nil, err
 	}
-	// The scan may be a record, or the duplicate of any record, even of an older one.
-	var seqs []uint64
+	// The scan may be a review, a record, or the duplicate of any record, even of an older one.
+	seqs := slices.Collect(p.OpenSince(link.First-1, attendance.Forever))
 	for day := attendance.UTCDay(p.act.At) - attendance.NoteDaysBack; day <= attendance.UTCDay(p.meta.Clock); day++ {
 		for _, row := range p.userDay(day, before.ID, nil) {
 			seqs = append(append(seqs, row.seq), p.Trail(row.seq, 0, MaxPage)...)
@@ -87,7 +95,8 @@ func (p *planner) scansOf(before attendance.User, linked attendance.Identifier) 
 			return nil, err
 		}
 		tap, _ := e.Detail.(attendance.Tap)
-		if tap.Badge.Kind != linked.Kind || !e.Type.Counts() || p.WasShifted(e) {
+		isHers := e.Type.Counts() || p.IsOpen(seq) && tap.UserID == before.ID
+		if tap.Badge.Kind != linked.Kind || !isHers || p.WasShifted(e) {
 			continue
 		}
 		badge, err := p.badgeRead(tap)
