@@ -6,7 +6,7 @@ import (
 )
 
 // These limits bound the time and the memory for reading an uploaded file. A small XLSX file can unpack to gigabytes,
-// so its size alone is not enough. The manual states the limits.
+// so its size alone is not enough.
 const (
 	MaxBytes = 8 << 20
 	MaxRows  = 250_000 // lines with content, in all sheets
