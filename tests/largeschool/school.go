@@ -78,9 +78,11 @@ func (s *School) Classes() int { return (s.Pupils + ClassSize - 1) / ClassSize }
 // ClassOf returns the id of a pupil's present class.
 func ClassOf(pupil uint64) uint64 { return (pupil-1)/ClassSize + 1 }
 
+func (s *School) classesPerGrade() int { return (s.Classes() + grades - 1) / grades }
+
 // className returns the name of a class. The classes with the lowest ids are in the highest grade.
 func (s *School) className(class int) string {
-	perGrade := (s.Classes() + grades - 1) / grades
+	perGrade := s.classesPerGrade()
 	grade := [grades]string{"XII", "XI", "X"}[(class-1)/perGrade]
 	return fmt.Sprintf("%s-%d", grade, (class-1)%perGrade+1)
 }
@@ -125,12 +127,20 @@ func (s *School) pupilsBySeat(haveArrived bool) (ids []uint64) {
 	return ids
 }
 
-// MovedRoster returns a file for the import, in which every pupil is in the next class.
+// MovedRoster returns a file for the import, in which every pupil is in the next class of her grade.
 func (s *School) MovedRoster() string {
 	var file strings.Builder
 	file.WriteString("nisn,name,class\n")
 	for id := uint64(1); id <= uint64(s.Pupils); id++ {
-		fmt.Fprintf(&file, "%s,Siswa %d,%s\n", nisnOf(id), id, s.className(int(ClassOf(id))%s.Classes()+1))
+		fmt.Fprintf(&file, "%s,Siswa %d,%s\n", nisnOf(id), id, s.className(s.nextInGrade(int(ClassOf(id)))))
 	}
 	return file.String()
+}
+
+// nextInGrade returns the class after the given one, or the first class of its grade after the last.
+func (s *School) nextInGrade(class int) int {
+	if class%s.classesPerGrade() != 0 && class < s.Classes() {
+		return class + 1
+	}
+	return class - (class-1)%s.classesPerGrade()
 }
