@@ -136,4 +136,21 @@ func TestLateLetterChangesOnlyItsDayOnEveryRoute(t *testing.T) {
 	if got := c.codes(t, c.absent[len(c.absent)-1]); got != "present absent excused sick" {
 		t.Errorf("after other dates, the days are %s", got)
 	}
+
+	// The sheet refuses a day that has leave, and can then be sent again with another day.
+	sendSick := func(day time.Time) {
+		const enter = `(first.value = last.value = %q, first.dispatchEvent(new Event("input", {bubbles: true})))`
+		value[bool](p, fmt.Sprintf(enter, day.Format(time.DateOnly)))
+		p.awaitText(".leavesheet .main", "Save: sick "+day.Format("2 Jan"))
+		p.click(".leavesheet .main")
+	}
+	p.clickWhenLoaded("#enter-sick")
+	p.clickWhenLoaded("[for=other-dates]")
+	sendSick(c.days[2])
+	p.await("document.readyState === 'complete' && document.querySelector('.leavesheet form[data-refused]')")
+	sendSick(c.days[1])
+	p.awaitText(".done", "Sick")
+	if got := c.codes(t, c.absent[len(c.absent)-1]); got != "present sick excused sick" {
+		t.Errorf("after a refusal, the days are %s", got)
+	}
 }

@@ -98,7 +98,7 @@ form.addEventListener("input", ({ target }) => {
 });
 keepDraft(form);
 // A draft, or a form that the server has refused, contains the user's own first day.
-if (firstField?.value !== proposedFirst || form.hasAttribute("data-sent")) proposedFirst = "";
+if (firstField?.value !== proposedFirst || form.hasAttribute("data-refused")) proposedFirst = "";
 for (const close of document.querySelectorAll(".scrim, .leavesheet > .lead a")) close.addEventListener("click", dropDraft);
 enableDates();
 describe();
