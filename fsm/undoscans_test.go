@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// linkCard gives aCard to a user as the front desk does, and returns an event of that act.
+// linkCard assigns aCard to a user as the front desk does, and returns an event of that act.
 func (c *client) linkCard(user uint64) uint64 {
 	c.t.Helper()
 	name := attendance.NameAct(attendance.CardLinkAct, string(rune('a'+user)))

@@ -2,7 +2,7 @@ package store
 
 import "github.com/hadir-school/hadir/attendance"
 
-// Profile says who a user is. It has none of the user's numbers, addresses or cards.
+// Profile contains a user's name, role and status, and none of the numbers, addresses or cards.
 type Profile struct {
 	ID          uint64
 	Name        string

@@ -1,4 +1,4 @@
 package host
 
-// recoveryPage is the page of the manual that error messages cite. The Debian package installs it at this path.
+// recoveryPage is the manual page that error messages cite. The Debian package installs it at this path.
 const recoveryPage = "/usr/share/hadir/docs/operate/host-recovery.md"

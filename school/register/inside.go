@@ -76,7 +76,7 @@ func (m Member) withQueued(queued attendance.Sighting) attendance.Presence {
 }
 
 // IsUnaccounted reports whether staff have discarded the person's last arrival, and nothing else shows where she is. A
-// discard says only that the scan was not hers: whether her card was lent or misread, she may still have walked in.
+// discard means only that the scan was not hers: whether her card was lent or misread, she may still have walked in.
 // where is the result of [Member.Where].
 func (m Member) IsUnaccounted(where attendance.Presence) bool {
 	return m.discarded > where.Since && !m.Excused()

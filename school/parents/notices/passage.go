@@ -119,7 +119,7 @@ func (p plan) isMisreported(passage store.Notice) bool {
 
 // isRetractionOutdated reports whether last has retracted an arrival, and the pupil has been found present since, so
 // that one more retraction must say so. For example, a wrong card link is undone at 07:00, and the teacher marks the
-// pupil present at 07:15, which is no arrival.
+// pupil present at 07:15. That mark does not count as an arrival.
 func (p plan) isRetractionOutdated(last store.Notice) bool {
 	if last.Topic != attendance.ArrivalTopic || last.Session != 0 || !last.MayHaveArrived() {
 		return false
