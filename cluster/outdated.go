@@ -22,5 +22,5 @@ func (n *Node) refuseOutdated(peer transport.Target) {
 	// If the peer has restarted since its response, the next successful probe removes it again.
 	n.outdated.add(peer.ID, n.seen.of(peer.ID))
 	n.listener.Drop(n.refusesRaft)
-	n.refusals.add(peer, transport.ProtocolRPC, refusedAt{OtherVersion, n.clock.Now()})
+	n.refuseProbe(peer, OtherVersion)
 }

@@ -128,7 +128,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	now := n.clock.Now()
 	if err == nil && n.hasOtherHistory(s.target.ID, p.history) {
 		n.peers.contacts.note(s.target.ID, outbound) // No firewall is involved.
-		n.refusals.add(s.target, transport.ProtocolRPC, refusedAt{OtherHistory, now})
+		n.refuseProbe(s.target, OtherHistory)
 		return false
 	}
 	if err == nil {
@@ -143,6 +143,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	n.book.put(s.target)
 	n.urls.put(transport.Target{ID: s.target.ID, Addr: p.http})
 	n.outdated.remove(s.target.ID)
+	n.refusals.answered(s.target.ID, start)
 	n.peers.contacts.note(s.target.ID, outbound)
 	trips := cmp.Or(n.peers.get(s.target.ID).trips, new(latency.Window))
 	trips.Add(now, trip)

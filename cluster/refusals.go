@@ -89,6 +89,9 @@ type link struct {
 type refusedAt struct {
 	cause Cause
 	at    time.Time
+	// probed is set if the cause is in the response to a probe. Such a peer accepts connections, so only a later probe
+	// shows that the cause has ended.
+	probed bool
 }
 
 // noteDial implements transport.Config.Dialled. It records or clears a refusal after each connection attempt.
@@ -97,10 +100,15 @@ func (n *Node) noteDial(to transport.Target, protocol transport.Protocol, err er
 		return
 	}
 	if err == nil {
-		n.refusals.clear(link{to.ID, protocol})
+		n.refusals.connected(link{to.ID, protocol})
 	} else if cause := causeOf(err, n.Cluster()); cause != "" {
-		n.refusals.add(to, protocol, refusedAt{cause, n.clock.Now()})
+		n.refusals.add(to, protocol, refusedAt{cause: cause, at: n.clock.Now()})
 	}
+}
+
+// refuseProbe records a refusal whose cause is in the response to a probe.
+func (n *Node) refuseProbe(to transport.Target, cause Cause) {
+	n.refusals.add(to, transport.ProtocolRPC, refusedAt{cause: cause, at: n.clock.Now(), probed: true})
 }
 
 // causeOf returns the cause of a failed connection attempt. It returns "" for failures that need no operator, such as a
@@ -137,13 +145,26 @@ func (r *refusals) add(to transport.Target, protocol transport.Protocol, refused
 	}
 }
 
-func (r *refusals) clear(l link) {
+// connected clears the refusal of a connection attempt.
+func (r *refusals) connected(l link) {
+	r.clearIf(l, func(refused refusedAt) bool { return !refused.probed })
+}
+
+// answered clears a refusal that precedes the start of a successful probe. Probes overlap, so a later refusal stays.
+func (r *refusals) answered(server string, start time.Time) {
+	r.clearIf(link{server, transport.ProtocolRPC}, func(refused refusedAt) bool { return refused.at.Before(start) })
+}
+
+func (r *refusals) clearIf(l link, hasEnded func(refusedAt) bool) {
 	r.mu.Lock()
-	_, refused := r.last[l]
-	delete(r.last, l)
+	refused, ok := r.last[l]
+	ended := ok && hasEnded(refused)
+	if ended {
+		delete(r.last, l)
+	}
 	r.mu.Unlock()
 
-	if refused {
+	if ended {
 		r.log.Info("can talk to a node again", "peer", transport.NodeName(l.server))
 	}
 }

@@ -81,15 +81,31 @@ func TestRefusalEndsWithAConnectionOrWithSilence(t *testing.T) {
 			t.Errorf("%s: %v, want %v", when, got, want)
 		}
 	}
-	r.add(transport.Target{ID: "n3-1"}, transport.ProtocolRPC, refusedAt{OtherKey, now})
-	r.add(transport.Target{ID: "n2-1"}, transport.ProtocolRPC, refusedAt{OtherVersion, now})
-	r.add(transport.Target{ID: "n2-1"}, transport.ProtocolRaft, refusedAt{OtherVersion, now})
+	r.add(transport.Target{ID: "n3-1"}, transport.ProtocolRPC, refusedAt{cause: OtherKey, at: now})
+	r.add(transport.Target{ID: "n2-1"}, transport.ProtocolRPC, refusedAt{cause: OtherVersion, at: now})
+	r.add(transport.Target{ID: "n2-1"}, transport.ProtocolRaft, refusedAt{cause: OtherVersion, at: now})
 	want("refused", Refusal{"n2", OtherVersion}, Refusal{"n3", OtherKey})
 
-	r.clear(link{"n2-1", transport.ProtocolRPC})
-	r.clear(link{"n3-1", transport.ProtocolRPC})
+	r.connected(link{"n2-1", transport.ProtocolRPC})
+	r.connected(link{"n3-1", transport.ProtocolRPC})
 	want("only raft is refused", Refusal{"n2", OtherVersion})
 
 	now = now.Add(refusedFor + 1)
 	want("the peer is down")
+}
+
+func TestRefusalOfAProbeEndsOnlyWithALaterProbe(t *testing.T) {
+	now := time.Unix(10, 0)
+	r := refusals{log: slog.New(slog.DiscardHandler), limit: logs.NewLimit(func() time.Time { return now })}
+	r.add(transport.Target{ID: "n2-1"}, transport.ProtocolRPC, refusedAt{cause: OtherHistory, at: now, probed: true})
+
+	r.connected(link{"n2-1", transport.ProtocolRPC})
+	r.answered("n2-1", now.Add(-time.Millisecond))
+	if got := r.recent(now).of("n2-1"); got != OtherHistory {
+		t.Errorf("after a new connection and an earlier probe: %q, want %q", got, OtherHistory)
+	}
+	r.answered("n2-1", now.Add(time.Millisecond))
+	if got := r.recent(now).of("n2-1"); got != "" {
+		t.Errorf("after a later probe: %q, want no refusal", got)
+	}
 }
