@@ -343,7 +343,7 @@ func TestANodeStartsStopsAndStartsAgain(t *testing.T) {
 	signals := make(chan os.Signal)
 	err = Run(context.Background(), o, Process{Stderr: &log{}, Signals: signals, Exit: func(int) {}})
 	close(signals)
-	if err == nil || !strings.Contains(Explain(err), "in use by another process") || !strings.Contains(Explain(err), "--data-dir") {
+	if err == nil || !strings.Contains(Explain(err), "in use by another process") || !strings.Contains(Explain(err), "data directory") {
 		t.Errorf("second node: %v", err)
 	}
 	if err := stop(); err != nil {

@@ -172,7 +172,7 @@ func TestUnusableDataDirectoryIsRefused(t *testing.T) {
 	awaitReady(t, n)
 
 	other := newSingleNode(t).Args()
-	checkRefused(t, setFlag(other, "--data-dir", n.Dir), []int{1}, "in use", "--data-dir")
+	checkRefused(t, setFlag(other, "--data-dir", n.Dir), []int{1}, "in use", "another data directory")
 	code, took, err := n.Stop(within(t, 20*time.Second))
 	must(t, err)
 	if code != 0 || took > 3500*time.Millisecond {
