@@ -17,7 +17,7 @@ func isVerdict(verdict string) string {
 const busyRows = 200
 
 // failover kills the leader during a morning, and captures the page once the demo has checked that nothing is lost.
-// Then it starts that node again. The morning goes on.
+// Then it starts that node again. The morning goes on. Both READMEs quote the pause that the picture shows.
 func (s *camera) failover() error {
 	p, closeDevice, err := s.openAsAdmin("en")
 	if err != nil {
