@@ -71,10 +71,15 @@ func TestRevertedMajorityReplacesNoHistory(t *testing.T) {
 					g.await("the report", func() bool { return slices.Equal(g.nodes[i].Status().Diverged(), want) })
 				}
 				g.checkIn(1, 9, "the majority continues")
-				if m := metaOf(t, g.nodes[2]); m.Chain != kept.Chain || !g.nodes[2].Status().Excluded {
+				g.await("n3 is excluded", func() bool { return g.nodes[2].Status().Excluded })
+				if m := metaOf(t, g.nodes[2]); m.Chain != kept.Chain {
 					t.Errorf("n3 has %d events, had %d; status %+v", m.Seq, kept.Seq, g.nodes[2].Status())
 				}
+
 				g.stop(2)
+				for _, n := range g.nodes[:2] {
+					g.await("the report ends", func() bool { return len(n.Status().Diverged()) == 0 })
+				}
 			}
 
 			// The operator keeps the history of n3.
