@@ -28,7 +28,7 @@ func (s *School) Commands(params attendance.Params, now attendance.Millis) []clu
 	}
 	params.School = s.Name
 	b.addInitial("time-zone", attendance.SetParams{Params: params})
-	b.addPeople(today)
+	b.addPeople(first, today)
 	if s.HasGuardians {
 		b.addGuardians()
 	}
@@ -90,8 +90,9 @@ func (b *builder) addInitial(key string, body attendance.Body) {
 // cardOfUser0 plus the id of a pupil is the number of the pupil's card.
 const cardOfUser0 = 1_000_000_000
 
-// addPeople adds the users, their duties and the classes. NIS is a pupil's number, and NIP a civil servant's.
-func (b *builder) addPeople(today attendance.Day) {
+// addPeople adds the users, their duties and the classes. NIS is a pupil's number, and NIP a civil servant's. The duties
+// begin on the first day of the history, so that the reports of its months have a principal to sign them.
+func (b *builder) addPeople(first, today attendance.Day) {
 	for i, u := range b.Users {
 		role, _ := attendance.ParseRole(u.Role) // checked by Read
 		user := attendance.PutUser{Name: u.Name, Email: u.Email, Role: role, Active: new(true), PasswordHash: u.PasswordHash}
@@ -107,7 +108,7 @@ func (b *builder) addPeople(today attendance.Day) {
 		b.addInitial(fmt.Sprint("person-", i+1), user)
 		if post, ok := attendance.ParseDutyKind(u.Duty); ok {
 			b.addInitial(fmt.Sprint("duty-", i+1), attendance.PutFact{Content: attendance.Duty{
-				UserID: uint64(i + 1), Post: post, Dates: attendance.Dates{First: today, Last: today + dutyDays},
+				UserID: uint64(i + 1), Post: post, Dates: attendance.Dates{First: first, Last: today + dutyDays},
 			}})
 		}
 	}

@@ -94,6 +94,20 @@ func must(t *testing.T, err error) {
 	}
 }
 
+func TestDutiesCoverTheHistory(t *testing.T) {
+	var duties []attendance.Dates
+	for _, c := range twoClasses(30).Commands(params, params.Zone.At(sunday, 10*60)) {
+		if put, ok := c.Command.Body.(attendance.PutFact); ok {
+			if duty, ok := put.Content.(attendance.Duty); ok {
+				duties = append(duties, duty.Dates)
+			}
+		}
+	}
+	if want := []attendance.Dates{{First: sunday - 30, Last: sunday + dutyDays}}; !slices.Equal(duties, want) {
+		t.Errorf("the duties last %v, want %v", duties, want)
+	}
+}
+
 func TestHistoryHasAllAttendanceCodesAndWorkForTheTeacher(t *testing.T) {
 	now := params.Zone.At(sunday, 10*60)
 	byDay := codes(
