@@ -140,6 +140,8 @@ func (s *School) Answers() map[string]string {
 		"on.--":    "", // the first day on the sheet for leave, such as on.2029-06-29
 		"calendar": fmt.Sprintf("date,name\n%s,Libur\n", s.Today+30),
 		"class":    "", "pick": "", "confirmed": "", "confirm": "", "anyway": "", "closed": "",
+
+		"moves_down": "", // The import follows a promotion, and returns the pupils to their former grades.
 	}
 }
 
