@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 func TestArrivalAfterAMistakenDepartureCounts(t *testing.T) {
@@ -41,6 +42,21 @@ func TestArrivalAfterAMistakenDepartureCounts(t *testing.T) {
 		}
 	}
 	m.wantRecords(m.at("07:05:00"), m.at("07:06:00"))
+}
+
+func TestArrivalAfterHundredsOfDuplicatesCounts(t *testing.T) {
+	m := newMorning(t)
+	for i := range store.MaxPage + 2 {
+		m.press(press{fmt.Sprint("in-", i), attendance.In, m.at("07:05:00") + attendance.Millis(i)})
+	}
+	m.press(press{"out", attendance.Out, m.at("07:06:00")})
+
+	for _, want := range []attendance.Reason{attendance.Reversal, attendance.NoReason} {
+		out := m.propose("n1", "", attendance.CheckIn{UserID: 2, Kind: attendance.In}, m.at("07:07:00"))
+		if mark := m.marks(m.day)[0]; out.Reason != want || mark.LeftAt != 0 {
+			t.Errorf("%s, want the reason %q; the mark is %+v", show(out), want, mark)
+		}
+	}
 }
 
 // pressInOutIn decides an arrival at 07:00, a departure at 07:01, and an arrival at 07:02 with the key "k".

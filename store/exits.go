@@ -93,7 +93,7 @@ func (r *ReadTx) readExits(user uint64, f *attendance.EvalInput) error {
 		}
 
 		record := f.Records[i]
-		repeats, err := r.countingRepeats(user, record)
+		repeats, err := r.countingRepeats(user, record, repeatsPerRead)
 		if err != nil {
 			return err
 		}

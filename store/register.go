@@ -258,7 +258,7 @@ func (g *Register) facts(u attendance.User) (f attendance.EvalInput, err error) 
 		return attendance.EvalInput{}, err
 	}
 	// A duplicate also counts if it follows a check-in in the other direction.
-	reversals, err := g.tx.reversals(u.ID, f.Records, f.Claims)
+	reversals, err := g.tx.reversals(u.ID, f.Records, f.Claims, repeatsPerRead)
 	if err != nil {
 		return attendance.EvalInput{}, err
 	}

@@ -18,17 +18,25 @@ func (r *ReadTx) reversalReach() attendance.Millis {
 	return 2 * max(r.params.Window, attendance.DefaultWindow)
 }
 
-// reversals returns the reversals among the duplicates of a user's records. records are the results of
-// [Register.sightings], which are ordered by day.
+// These are the numbers of a record's newest duplicates that are searched for reversals. [ReadTx.Reverses] searches
+// them for each further duplicate while other check-ins wait, so it reads fewer. Decisions depend on both numbers, so
+// changing one requires a new command level.
+const (
+	repeatsPerRead     = 200
+	repeatsPerDecision = 8
+)
+
+// reversals returns the reversals among the newest limit duplicates of each of a user's records. records are the
+// results of [Register.sightings], which are ordered by day.
 func (r *ReadTx) reversals(
-	user uint64, records []attendance.Sighting, claims []attendance.Claim,
+	user uint64, records []attendance.Sighting, claims []attendance.Claim, limit int,
 ) ([]attendance.Sighting, error) {
 	var repeats []attendance.Sighting
 	for i, x := range records {
 		if !r.isNearOpposite(records, i, claims) {
 			continue
 		}
-		more, err := r.countingRepeats(user, x)
+		more, err := r.countingRepeats(user, x, limit)
 		if err != nil {
 			return nil, err
 		}
@@ -40,8 +48,8 @@ func (r *ReadTx) reversals(
 
 // countingRepeats is like repeatsOf, but omits discarded check-ins. A correction that discards a record also discards
 // its duplicates so far.
-func (r *ReadTx) countingRepeats(user uint64, record attendance.Sighting) ([]attendance.Sighting, error) {
-	all, err := r.repeatsOf(record.Seq, user)
+func (r *ReadTx) countingRepeats(user uint64, record attendance.Sighting, limit int) ([]attendance.Sighting, error) {
+	all, err := r.repeatsOf(record.Seq, user, limit)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
@@ -103,10 +111,10 @@ func (r *ReadTx) isNearOpposite(records []attendance.Sighting, i int, claims []a
 	})
 }
 
-// repeatsOf returns the check-ins that a record stands for: its duplicates, and its own. A check-in that several
-// nodes have received appears once, at its earliest time. The result is empty for a record without duplicates.
-func (r *ReadTx) repeatsOf(record, user uint64) (all []attendance.Sighting, err error) {
-	trail := r.Trail(record, 0, MaxPage)
+// repeatsOf returns the check-ins that a record stands for: its newest limit duplicates, and its own. A check-in that
+// several nodes have received appears once, at its earliest time. The result is empty for a record without duplicates.
+func (r *ReadTx) repeatsOf(record, user uint64, limit int) (all []attendance.Sighting, err error) {
+	trail := r.endOfTrail(record, limit)
 	if len(trail) == 0 {
 		return nil, nil
 	}
@@ -144,7 +152,7 @@ func (r *ReadTx) repeatsOf(record, user uint64) (all []attendance.Sighting, err 
 
 // LastSeen returns the time of the last check-in that a record stands for: its own, or one of its duplicates.
 func (r *ReadTx) LastSeen(record attendance.Record) (attendance.Millis, error) {
-	all, err := r.repeatsOf(record.ID, record.UserID)
+	all, err := r.repeatsOf(record.ID, record.UserID, repeatsPerRead)
 	if err != nil {
 		return 0, err
 	}
@@ -184,7 +192,7 @@ func (r *ReadTx) Reverses(tap attendance.Tap) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	earlier, err := r.reversals(tap.UserID, records, claims)
+	earlier, err := r.reversals(tap.UserID, records, claims, repeatsPerDecision)
 	if err != nil {
 		return false, err
 	}

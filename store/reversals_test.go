@@ -7,7 +7,6 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// The state machine searches a record's repeats for each further duplicate, while other check-ins wait.
 func TestReversalsAreFoundWithoutACopyPerRepeat(t *testing.T) {
 	records := []attendance.Sighting{{Kind: attendance.In, At: 1}, {Kind: attendance.Out, At: 2}}
 	var repeats []attendance.Sighting
