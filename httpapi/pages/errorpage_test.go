@@ -12,7 +12,7 @@ func TestSavedFormIsConfirmedEvenIfItsNextPageIsForbidden(t *testing.T) {
 	t.Parallel()
 	s := world.NewRollSchool(t)
 	s.Must(world.AdminID, "POST /groups/1/join", `{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
-	s.Form(world.AdminID, "/admin/groups/heads", "was.1=2&head.1=1", http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/groups/handover", "was.1=2&head.1=1", http.StatusSeeOther)
 
 	class := s.OpenRoll(world.TeacherID, world.RollOfFriday).All().Save()
 	first := s.Get(world.TeacherID, class).Header.Get("Location")

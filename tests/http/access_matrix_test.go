@@ -280,7 +280,7 @@ var probes = map[string]probe{
 	"POST /admin/cards/{id}/print/replace": button(world.PrintPage+"/replace?user_id=3", ""),
 	"POST /admin/cards/print":              button("", ""),
 	"POST /admin/links":                    button("", ""),
-	"POST /admin/groups/heads":             button("", "head.2=2"),
+	"POST /admin/groups/handover":          button("", "head.2=2"),
 	"GET /people/{id}/card":                {path: "/people/{user}/card", noOwn: true},
 	"POST /people/{id}/card":               button("/people/{user}/card", ""),
 	"POST /people/{id}/password":           {path: "/people/{user}/password", media: world.FormMedia, noOwn: true},
@@ -652,9 +652,13 @@ var probes = map[string]probe{
 	"GET /admin/imports/{job}/slips": {
 		path: "/admin/imports/" + world.JobID + "/slips", want: []int{http.StatusNotFound},
 	},
-	"POST /admin/groups":            {body: "name=X-3&kind=class", media: world.FormMedia, want: []int{http.StatusSeeOther}},
-	"GET /admin/groups/{id}":        {path: "/admin/groups/1"},
-	"POST /admin/groups/{id}":       {path: "/admin/groups/1", body: "name=X-3&kind=class", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/groups":      {body: "name=X-3&kind=class", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"GET /admin/groups/{id}":  {path: "/admin/groups/1"},
+	"POST /admin/groups/{id}": {path: "/admin/groups/1", body: "name=X-3&kind=class", media: world.FormMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/groups/{id}/handover": {
+		path: "/admin/groups/1/handover", body: "as=teacher&pick.2=on", media: world.FormMedia,
+		want: []int{http.StatusSeeOther},
+	},
 	"POST /admin/groups/{id}/leave": {path: "/admin/groups/1/leave", body: "as=member&pick.3=on", media: world.FormMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/params":            {body: world.ParamsForm, media: world.FormMedia, want: []int{http.StatusConflict}}, // without the version of a page
 	"POST /admin/queue/act":         {body: "act=retry_all", media: world.FormMedia, want: []int{http.StatusSeeOther}},

@@ -131,9 +131,9 @@ func TestCardsOfAClassAreReplacedAlsoBeforeItMovesUp(t *testing.T) {
 func TestReplacingIsOfferedWhenATeacherLosesAClass(t *testing.T) {
 	t.Parallel()
 	for path, body := range map[string]string{
-		"/admin/people/2/active": "active=false",
-		"/admin/groups/1/leave":  "as=teacher&pick.2=on",
-		"/admin/groups/heads":    "was.1=2&head.1=0",
+		"/admin/people/2/active":   "active=false",
+		"/admin/groups/1/handover": "as=teacher&pick.2=on",
+		"/admin/groups/handover":   "was.1=2&head.1=0",
 	} {
 		t.Run(path, func(t *testing.T) {
 			t.Parallel()

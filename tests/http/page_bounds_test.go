@@ -142,7 +142,7 @@ func TestShortSelectIsCompletedWithoutJavaScript(t *testing.T) {
 	for _, tc := range []struct{ path, form, expanded, other, option, chosen string }{
 		{"/admin/promotion", "on=2027-07-12&to.3=&to.4=9", "to.3", "to.4", `value="47"`, `value="9" selected`},
 		{
-			"/admin/groups/heads", fmt.Sprint("head.3=&head.57=", teacher), "head.3", "head.57",
+			"/admin/groups/handover", fmt.Sprint("head.3=&head.57=", teacher), "head.3", "head.57",
 			fmt.Sprintf(`value="%d"`, teacher+1), fmt.Sprintf(`value="%d" selected`, teacher),
 		},
 	} {

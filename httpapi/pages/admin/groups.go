@@ -34,13 +34,14 @@ func (s *Pages) groupRoutes() []auth.Route {
 	return []auth.Route{
 		page.Get(paths.Groups, access.Admins, list.Show),
 		page.Post(paths.Groups, access.Admins, list.Form(createGroup)),
-		page.Post(paths.Groups+"/heads", access.Admins, list.Form(saveHeads)), // It precedes {id}, which would match.
+		page.Post(paths.Groups+"/handover", access.Admins, list.Form(saveHeads)), // It precedes {id}, which would match.
 		page.Get(paths.Groups+"/{id}", access.Admins, p.Show),
 		page.Post(paths.Groups+"/{id}", access.Admins, p.Form(editGroup)),
 		page.Post(paths.Groups+"/{id}/join", access.Admins,
 			p.Form(schoolday.AskingAboutPast(paths.Groups+"/{id}", joinGroup))),
 		page.Post(paths.Groups+"/{id}/leave", access.Admins,
 			p.Form(schoolday.AskingAboutPast(paths.Groups+"/{id}", leaveGroup))),
+		page.Post(paths.Groups+"/{id}/handover", access.Admins, p.Form(removeTeachers)),
 		page.Post(paths.Groups+"/{id}/delete", access.Admins, p.Form(deleteGroup)),
 	}
 }
@@ -278,9 +279,6 @@ func leaveGroup(r *page.Request, in *page.Form, d *GroupPage) (page.Next, error)
 	if len(ids) == 0 {
 		return nil, problem.InvalidField("pick", invalid.Missing)
 	}
-	if in.Get(people.HandoverField) != "" {
-		return removeTeachers(r, in, ids)
-	}
 	if in.Get("out_since") == "" {
 		return changePeople(r, in, in.KeyFor("remove"), people.Edit{Remove: ids})
 	}
@@ -298,8 +296,14 @@ func leaveGroup(r *page.Request, in *page.Form, d *GroupPage) (page.Next, error)
 	return then, people.Remove(r.Context(), r.Caller, in.KeyFor("remove"), removal)
 }
 
-// removeTeachers ends the time of some teachers in the group in the path, from the form's day on.
-func removeTeachers(r *page.Request, in *page.Form, ids []uint64) (page.Next, error) {
+// removeTeachers ends the time of the checked teachers in the group in the path, from the form's day on.
+func removeTeachers(r *page.Request, in *page.Form, d *GroupPage) (page.Next, error) {
+	d.Form.Act = "remove"
+	ids := in.PickedIDs()
+	if len(ids) == 0 {
+		return nil, problem.InvalidField("pick", invalid.Missing)
+	}
+
 	id, errID := r.PathID()
 	since, err := readHandoverDay(in)
 	if err := cmp.Or(errID, err); err != nil {

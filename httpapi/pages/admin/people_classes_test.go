@@ -103,12 +103,12 @@ func TestHomeroomTeachersAreSavedAtOnceAndTakeOverWithTheNewYear(t *testing.T) {
 			At("teachers"))
 	}
 
-	s.Form(world.AdminID, "/admin/groups/heads", "was.1=2&head.1=1&head.2=3", http.StatusBadRequest)
+	s.Form(world.AdminID, "/admin/groups/handover", "was.1=2&head.1=1&head.2=3", http.StatusBadRequest)
 	if got := teachersOn(1, 7); got != "[2]" {
 		t.Errorf("after a refusal X-1 has the teachers %s", got)
 	}
 
-	s.Form(world.AdminID, "/admin/groups/heads", "was.1=2&head.1=1&head.2=2", http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/groups/handover", "was.1=2&head.1=1&head.2=2", http.StatusSeeOther)
 	got := fmt.Sprint(teachersOn(1, 6), teachersOn(1, 7), teachersOn(2, 7))
 	if want := "[2][1][2]"; got != want {
 		t.Errorf("teachers are %s, want %s", got, want)
@@ -116,7 +116,7 @@ func TestHomeroomTeachersAreSavedAtOnceAndTakeOverWithTheNewYear(t *testing.T) {
 	world.WantParts(t, s.Page(world.AdminID, "/admin/groups"), `name="was.1" value="1"`, `name="was.2" value="2"`)
 
 	// Another administrator opened the table before these changes. Her returned form must not undo them.
-	returned := s.Posted("/admin/groups/heads", "was.1=2&head.1=2&head.2=&expand=head.2", http.StatusOK)
+	returned := s.Posted("/admin/groups/handover", "was.1=2&head.1=2&head.2=&expand=head.2", http.StatusOK)
 	world.WantParts(t, returned, `name="was.1" value="2"`)
 	world.WantAbsent(t, returned, `name="was.2"`)
 }
@@ -139,8 +139,8 @@ func wantTeachersOn(s world.School, date, want string) {
 func TestTeacherWhoWasEnteredByMistakeLosesThePastDays(t *testing.T) {
 	t.Parallel()
 	s := newSchoolWithWrongTeacher(t)
-	s.Form(world.AdminID, "/admin/groups/heads", "was.1=2&head.1=2&handover=2026-11-01", http.StatusBadRequest)
-	s.Form(world.AdminID, "/admin/groups/heads", "was.1=2&head.1=1&handover=2026-11-01", http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/groups/handover", "was.1=2&head.1=2&handover=2026-11-01", http.StatusBadRequest)
+	s.Form(world.AdminID, "/admin/groups/handover", "was.1=2&head.1=1&handover=2026-11-01", http.StatusSeeOther)
 	wantTeachersOn(s, "2026-11-01", "[1]")
 	s.Want(s.Get(world.TeacherID, world.RollOfFriday), http.StatusForbidden, "")
 }
@@ -148,11 +148,11 @@ func TestTeacherWhoWasEnteredByMistakeLosesThePastDays(t *testing.T) {
 func TestFormerTeacherCanBeRemovedFromThePastDays(t *testing.T) {
 	t.Parallel()
 	s := newSchoolWithWrongTeacher(t)
-	s.Form(world.AdminID, "/admin/groups/heads", "was.1=2&head.1=1", http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/groups/handover", "was.1=2&head.1=1", http.StatusSeeOther)
 	s.Want(s.Get(world.TeacherID, world.RollOfFriday), http.StatusOK, "")
 	world.WantParts(t, s.Page(world.AdminID, "/admin/groups/1"), `name="pick.2"`)
 
-	s.Form(world.AdminID, "/admin/groups/1/leave", "as=teacher&pick.2=on&handover=2026-11-01", http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/groups/1/handover", "as=teacher&pick.2=on&handover=2026-11-01", http.StatusSeeOther)
 	s.Want(s.Get(world.TeacherID, world.RollOfFriday), http.StatusForbidden, "")
 	world.WantAbsent(t, s.Page(world.AdminID, "/admin/groups/1"), `name="pick.2"`)
 }
@@ -162,14 +162,14 @@ func TestHandoverNeverReachesIntoAClosedMonth(t *testing.T) {
 	s := newSchoolWithWrongTeacher(t)
 	s.CloseNovember()
 	for path, form := range map[string]string{
-		"/admin/groups/heads":   "was.1=2&head.1=1&handover=2026-11-30",
-		"/admin/groups/1/leave": "as=teacher&pick.2=on&handover=2026-10-15",
+		"/admin/groups/handover":   "was.1=2&head.1=1&handover=2026-11-30",
+		"/admin/groups/1/handover": "as=teacher&pick.2=on&handover=2026-10-15",
 	} {
 		world.WantParts(t, s.Posted(path, form, http.StatusBadRequest), "a date after the closed months")
 	}
 	wantTeachersOn(s, "2026-12-01", "[2]")
 
-	s.Form(world.AdminID, "/admin/groups/heads", "was.1=2&head.1=1&handover=2026-12-01", http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/groups/handover", "was.1=2&head.1=1&handover=2026-12-01", http.StatusSeeOther)
 	wantTeachersOn(s, "2026-11-30", "[2]")
 	wantTeachersOn(s, "2026-12-01", "[1]")
 }

@@ -138,11 +138,11 @@ func TestDutyOfATeacherWhoHasLeftIsAWarning(t *testing.T) {
 func TestHomeroomsOfANewYearStayOpenUntilSaved(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t, world.WithoutDemo)
-	s.Form(world.AdminID, "/admin/groups/heads", "head.2=2", http.StatusSeeOther)
+	s.Form(world.AdminID, "/admin/groups/handover", "head.2=2", http.StatusSeeOther)
 	for _, day := range []string{"2027-06-21", "2028-06-21"} {
 		s.TravelTo(day)
 		world.WantParts(t, s.Page(world.AdminID, "/admin/checklist"), `id="year-homerooms" data-state="open"`)
-		saved := s.Form(world.AdminID, "/admin/groups/heads", "head.2=2&was.2=2", http.StatusSeeOther)
+		saved := s.Form(world.AdminID, "/admin/groups/handover", "head.2=2&was.2=2", http.StatusSeeOther)
 		world.WantParts(t, s.Page(world.AdminID, "/admin/checklist"), `id="year-homerooms" data-state="done"`)
 		s.WantWords(world.AdminID, saved.Header.Get("Location"), "Next: ")
 	}
