@@ -286,10 +286,25 @@ func enter[C attendance.Content](f *attendance.EvalInput, all []C) {
 	}
 }
 
+// hasClaimInACorrectedMinute reports whether a claim was made or delivered in a minute that a correction names.
+func (s sample) hasClaimInACorrectedMinute() bool {
+	var corrected []int
+	for _, x := range s.Fixes {
+		midnight := int(x.Day) * dayMinutes
+		corrected = append(corrected, midnight+int(x.In.At), midnight+int(x.Out.At))
+	}
+	return slices.ContainsFunc(s.Claims, func(c [4]int) bool {
+		return slices.Contains(corrected, c[1]) || slices.Contains(corrected, c[2])
+	})
+}
+
 // evaluate returns the marks of attendance.Evaluate in a random time zone. Like the store, it passes only the check-ins
 // within Facts.Reach.
 func (g *generator) evaluate(s sample) []mark {
 	offset, within := pick(g, -600, 0, 345, 420), pick(g, 0, 59_999)
+	if s.hasClaimInACorrectedMinute() {
+		within = 0 // The model counts in minutes, so it takes both for the same time.
+	}
 	millis := func(minute int) attendance.Millis { return attendance.Millis((minute-offset)*60_000 + within) }
 	minute := func(t attendance.Millis) int {
 		if t == 0 {
