@@ -3,6 +3,7 @@ package system_test
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -121,9 +122,9 @@ func (s *twins) reset() {
 // idSegment matches a segment of a path that is an id or a date.
 var idSegment = regexp.MustCompile(`/[^/]*\d[^/]*`)
 
-// newRefusals matches the input that only the current binary refuses: a holiday that the calendar already has, and a
-// corrected arrival in the future. The forms mean the same to both.
-var newRefusals = regexp.MustCompile(`id="wrong-(day_off|in)"`)
+// newRefusals matches the input that only the current binary refuses: a holiday that the calendar already has, a
+// corrected arrival in the future, and unconfirmed leave on a day that has some. The forms mean the same to both.
+var newRefusals = regexp.MustCompile(`id="(wrong-day_off|wrong-in|leave-overlap)"`)
 
 // ServeHTTP implements http.Handler.
 func (s *twins) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -142,7 +143,7 @@ func (s *twins) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 	got := s.previous.serve(httptest.NewRecorder(), r, body)
 	if isForm && len(got) > 0 {
-		previous, current := unordered(got), unordered(byPreviousRules(want))
+		previous, current := unordered(s.dayByDay(got)), unordered(s.dayByDay(byPreviousRules(want)))
 		current = slices.DeleteFunc(current, func(event string) bool {
 			return isNewEffect(body, event) && !slices.Contains(previous, event)
 		})
@@ -192,6 +193,31 @@ func byPreviousRules(events []string) []string {
 		}
 	}
 	return events
+}
+
+var newNote = regexp.MustCompile(`^(fact\.created .*"first":")([\d-]+)(".*"last":")([\d-]+)(".*"kind":"note".*)$`)
+
+// dayByDay replaces each new note by one note for each of its weekdays. One note from Friday to Monday has the same
+// meaning as a note for each of the two days.
+func (s *twins) dayByDay(events []string) (split []string) {
+	for _, event := range events {
+		m := newNote.FindStringSubmatch(event)
+		if m == nil {
+			split = append(split, event)
+			continue
+		}
+
+		first, errFirst := time.Parse(time.DateOnly, m[2])
+		last, errLast := time.Parse(time.DateOnly, m[4])
+		must(s.t, errors.Join(errFirst, errLast))
+		for day := first; !day.After(last); day = day.AddDate(0, 0, 1) {
+			isWeekend := day.Weekday() == time.Saturday || day.Weekday() == time.Sunday
+			if date := day.Format(time.DateOnly); !isWeekend || day.Equal(first) || day.Equal(last) {
+				split = append(split, m[1]+date+m[3]+date+m[5])
+			}
+		}
+	}
+	return split
 }
 
 var (

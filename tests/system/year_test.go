@@ -377,6 +377,7 @@ func (y *schoolYear) closeLastMonth() {
 	y.goHome()
 	v := y.admin
 	v.follow("#month-end a")
-	v.follow("#close button.main")
+	v.click("#close summary") // The form is folded, because the teachers have not checked out.
+	v.follow("#close button")
 	v.await("document.querySelector('.done')")
 }
