@@ -194,7 +194,8 @@ func (j *jointRun) retry() {
 		command.Body = body
 	}
 	o := j.apply(command)[0]
-	same := o.Replayed && (first.hasCopy || o.Seq == first.outcome.Seq && o.Status == first.outcome.Status)
+	same := o.Replayed && (first.hasCopy || o.Seq == first.outcome.Seq && o.Status == first.outcome.Status ||
+		j.isRedecided(first.outcome, o))
 	if first.elapsed > j.meta().KeyFloor && !same {
 		j.t.Fatalf("retry of %+v: %+v, want %+v", first.command, o, first.outcome)
 	}
@@ -202,6 +203,16 @@ func (j *jointRun) retry() {
 		key := first.command.Key
 		j.decided = slices.DeleteFunc(j.decided, func(d jointDecision) bool { return d.command.Key == key })
 	}
+}
+
+// isRedecided reports whether now has replaced the decision of a duplicate, at the same time. That happens when an
+// earlier copy of another check-in moves the duplicate's record away.
+func (j *jointRun) isRedecided(first, now attendance.Outcome) (isReplaced bool) {
+	j.read(func(tx *store.ReadTx) error {
+		_, isReplaced = tx.ResolvedBy(first.Seq)
+		return nil
+	})
+	return isReplaced && first.Status == attendance.DuplicateStatus && now.Record != nil && now.At == first.At
 }
 
 // copyOf returns a check-in as another node has received it, at some time before its decision.
