@@ -53,7 +53,7 @@ func (r *ReadTx) ActOf(seq uint64) (Act, error) {
 	if err != nil {
 		return Act{}, err
 	}
-	act.isNamed, act.LastStep = true, row.lastStep
+	act.isNamed, act.By, act.LastStep = true, row.by, row.lastStep
 	return act, nil
 }
 
@@ -89,6 +89,8 @@ func (r *ReadTx) newAct(id uint64, kind attendance.ActKind) (Act, error) {
 // namedAct is a row of the bucket acts.
 type namedAct struct {
 	name attendance.ActName
+	// by is the sender. The act's first event may have another, if its command has decided a device's check-in again.
+	by attendance.Principal
 
 	// These fields are the progress of an undo, which handles the people by descending id.
 	lastUser uint64 // the last person of the finished steps; 0 before the first step
@@ -97,7 +99,9 @@ type namedAct struct {
 }
 
 func (x *namedAct) fields() []any {
-	return []any{(*uint8)(&x.name.Kind), x.name.Hash[:], &x.lastUser, &x.reverted, &x.lastStep}
+	return []any{
+		(*uint8)(&x.name.Kind), x.name.Hash[:], (*uint8)(&x.by.Kind), &x.by.ID, &x.lastUser, &x.reverted, &x.lastStep,
+	}
 }
 
 func decodeNamedAct(v []byte) (x namedAct, _ error) {
@@ -192,14 +196,14 @@ func (t *Tx) actNamed(by attendance.Principal, name attendance.ActName) (uint64,
 		return id, nil
 	}
 	key := keyActName(by, name)
-	id, row := keySeq(t.meta.Seq), namedAct{name: name}
+	id, row := keySeq(t.meta.Seq), namedAct{name: name, by: by}
 	err := errors.Join(t.put(bucketActNames, key, id), t.put(bucketActs, id, attendance.EncodeRow(row.fields()...)))
 	return t.meta.Seq, err
 }
 
 // releaseName makes a further command with the name of an act begin a new act.
-func (t *Tx) releaseName(id uint64, by attendance.Principal, name attendance.ActName) error {
-	key := keyActName(by, name)
+func (t *Tx) releaseName(id uint64, row namedAct) error {
+	key := keyActName(row.by, row.name)
 	if !bytes.Equal(t.value(bucketActNames, key), keySeq(id)) {
 		return nil
 	}
@@ -253,7 +257,7 @@ func (t *Tx) EndUndoStep(act Act, step UndoStep) error {
 		row.lastUser, row.reverted = step.lastUser, row.reverted+reverted
 		reverted, row.lastStep = row.reverted, t.meta.Seq
 		err = t.put(bucketActs, keySeq(act.ID), attendance.EncodeRow(row.fields()...))
-		if err := errors.Join(err, t.releaseName(act.ID, act.By, row.name)); err != nil {
+		if err := errors.Join(err, t.releaseName(act.ID, row)); err != nil {
 			return err
 		}
 	}
@@ -282,7 +286,7 @@ func (t *Tx) dropFromActs(e attendance.Event) error {
 		if err != nil {
 			return fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketActs, err)
 		}
-		errs = append(errs, t.releaseName(e.Seq, e.Principal, row.name), t.delete(bucketActs, k))
+		errs = append(errs, t.releaseName(e.Seq, row), t.delete(bucketActs, k))
 	}
 	if v := t.value(bucketActCommands, k); v != nil {
 		c, err := decodeActCommand(v)

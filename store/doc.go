@@ -47,7 +47,7 @@
 //	datings         seq → time, day and session that a time correction assigned to the event of a fact
 //	saves           seq → the events from which a time correction derived that version of a fact
 //	ended           user, end day, seq → seq of the event that edited, deleted or undid that check-in or fact
-//	acts            seq → name of an act that spans commands, progress of its undo; indexed by name in act_names
+//	acts            seq → name and sender of an act that spans commands, progress of its undo; indexed in act_names
 //	act_commands    seq of a command's last event → its named act, its first event, its rows in act_rows
 //	act_rows        act, user, seq → (empty): the changes of a named act, by person
 //	replaced        user, seq → the fact that the event replaced, or the person before and after its command
