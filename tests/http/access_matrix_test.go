@@ -656,7 +656,7 @@ var probes = map[string]probe{
 	"GET /admin/groups/{id}":  {path: "/admin/groups/1"},
 	"POST /admin/groups/{id}": {path: "/admin/groups/1", body: "name=X-3&kind=class", media: world.FormMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/groups/{id}/handover": {
-		path: "/admin/groups/1/handover", body: "as=teacher&pick.2=on", media: world.FormMedia,
+		path: "/admin/groups/1/handover", body: "as=teacher&pick.2=on&handover=2026-11-23", media: world.FormMedia,
 		want: []int{http.StatusSeeOther},
 	},
 	"POST /admin/groups/{id}/leave": {path: "/admin/groups/1/leave", body: "as=member&pick.3=on", media: world.FormMedia, want: []int{http.StatusSeeOther}},

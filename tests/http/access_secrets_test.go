@@ -132,7 +132,7 @@ func TestReplacingIsOfferedWhenATeacherLosesAClass(t *testing.T) {
 	t.Parallel()
 	for path, body := range map[string]string{
 		"/admin/people/2/active":   "active=false",
-		"/admin/groups/1/handover": "as=teacher&pick.2=on",
+		"/admin/groups/1/handover": "as=teacher&pick.2=on&handover=2026-11-23",
 		"/admin/groups/handover":   "was.1=2&head.1=0",
 	} {
 		t.Run(path, func(t *testing.T) {

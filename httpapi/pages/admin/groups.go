@@ -305,7 +305,7 @@ func removeTeachers(r *page.Request, in *page.Form, d *GroupPage) (page.Next, er
 	}
 
 	id, errID := r.PathID()
-	since, err := readHandoverDay(in)
+	since, err := page.ReadDay(in.Values, people.HandoverField)
 	if err := cmp.Or(errID, err); err != nil {
 		return nil, err
 	}

@@ -152,6 +152,8 @@ func TestFormerTeacherCanBeRemovedFromThePastDays(t *testing.T) {
 	s.Want(s.Get(world.TeacherID, world.RollOfFriday), http.StatusOK, "")
 	world.WantParts(t, s.Page(world.AdminID, "/admin/groups/1"), `name="pick.2"`)
 
+	undated := s.Posted("/admin/groups/1/handover", "as=teacher&pick.2=on&handover=", http.StatusBadRequest)
+	world.WantParts(t, undated, `id="remove-teachers" open`, `id="wrong-handover"`)
 	s.Form(world.AdminID, "/admin/groups/1/handover", "as=teacher&pick.2=on&handover=2026-11-01", http.StatusSeeOther)
 	s.Want(s.Get(world.TeacherID, world.RollOfFriday), http.StatusForbidden, "")
 	world.WantAbsent(t, s.Page(world.AdminID, "/admin/groups/1"), `name="pick.2"`)
