@@ -208,11 +208,15 @@ func (j *jointRun) retry() {
 // isRedecided reports whether now has replaced the decision of a duplicate, at the same time. That happens when an
 // earlier copy of another check-in moves the duplicate's record away.
 func (j *jointRun) isRedecided(first, now attendance.Outcome) (isReplaced bool) {
+	if first.Status != attendance.DuplicateStatus || now.At != first.At {
+		return false
+	}
 	j.read(func(tx *store.ReadTx) error {
-		_, isReplaced = tx.ResolvedBy(first.Seq)
-		return nil
+		c, err := tx.Copies(first.Seq)
+		isReplaced = tx.IsWithdrawn(first.Record.ID) && c.Standing.Seq == now.Seq
+		return err
 	})
-	return isReplaced && first.Status == attendance.DuplicateStatus && now.Record != nil && now.At == first.At
+	return isReplaced
 }
 
 // copyOf returns a check-in as another node has received it, at some time before its decision.

@@ -89,7 +89,7 @@ func (r *ReadTx) newAct(id uint64, kind attendance.ActKind) (Act, error) {
 // namedAct is a row of the bucket acts.
 type namedAct struct {
 	name attendance.ActName
-	// by is the sender. The act's first event may have another, if its command has decided a device's check-in again.
+	// by is the sender. The event with the act's id has another if it decides a device's check-in again.
 	by attendance.Principal
 
 	// These fields are the progress of an undo, which handles the people by descending id.
