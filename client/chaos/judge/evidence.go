@@ -87,11 +87,9 @@ func Collect(ctx context.Context, nodes map[string]api.Client, ops []*load.Op, s
 		if n.Records, err = nodes[name].List(ctx, "/api/v1/attendances", q); err != nil {
 			return e, fmt.Errorf("%s: %w", name, err)
 		}
-		after := url.Values{"after": {strconv.FormatUint(scope.After, 10)}, "min_index": {index}}
-		if n.Events, err = nodes[name].List(ctx, "/api/v1/logs", after); err != nil {
+		if n.Events, err = eventsAfter(ctx, nodes[name], scope.After); err != nil {
 			return e, fmt.Errorf("%s: %w", name, err)
 		}
-		slices.SortStableFunc(n.Events, func(a, b json.RawMessage) int { return cmp.Compare(seqOf(a), seqOf(b)) })
 		for j, op := range ops {
 			// The nodes take turns to look up the keys that got a decision.
 			if op.Final() && j%len(names) != i {
@@ -103,7 +101,35 @@ func Collect(ctx context.Context, nodes map[string]api.Client, ops []*load.Op, s
 		}
 		e.Nodes = append(e.Nodes, n)
 	}
-	return e, nil
+	return e, e.completeLogs(ctx, nodes)
+}
+
+// eventsAfter returns a node's events after a sequence number, in order, from a strong read.
+func eventsAfter(ctx context.Context, at api.Client, seq uint64) ([]json.RawMessage, error) {
+	q := url.Values{"after": {strconv.FormatUint(seq, 10)}, "consistency": {"strong"}}
+	events, err := at.List(ctx, "/api/v1/logs", q)
+	slices.SortStableFunc(events, func(a, b json.RawMessage) int { return cmp.Compare(seqOf(a), seqOf(b)) })
+	return events, err
+}
+
+// completeLogs reads the events that each node has up to the end of the longest log. The cluster stores some events by
+// itself, such as that of a backup, so a node that was read earlier may seem to lack them.
+func (e Evidence) completeLogs(ctx context.Context, nodes map[string]api.Client) error {
+	longest := 0
+	for _, n := range e.Nodes {
+		longest = max(longest, len(n.Events))
+	}
+	for i, n := range e.Nodes {
+		if len(n.Events) == longest {
+			continue
+		}
+		more, err := eventsAfter(ctx, nodes[n.Name], e.After+uint64(len(n.Events)))
+		if err != nil {
+			return fmt.Errorf("%s: %w", n.Name, err)
+		}
+		e.Nodes[i].Events = slices.Concat(n.Events, more[:min(len(more), longest-len(n.Events))])
+	}
+	return nil
 }
 
 func lookUp(ctx context.Context, at api.Client, key, index string) (State, error) {
