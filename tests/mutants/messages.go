@@ -9,7 +9,7 @@ func messageMutant(name, breaks, run string, e edit) mutant {
 
 // messageMutants break the rules of the messages to parents.
 var messageMutants = []mutant{
-	messageMutant("unknown-is-told", "parents hear of an absence that is unknown", "TestMornings",
+	messageMutant("unknown-is-told", "parents hear of an absence that has become unknown", "TestTraceAtTheGate",
 		edit{notices + "plan.go", "return attendance.NotYet\n", "return attendance.Absent\n"}),
 	messageMutant("few-cards-trusted", "an early miss is told although most cards are missing", "TestClassWithFewCards",
 		edit{notices + "hold.go", "!pupil.gateWorked && t.hasCards()", "!pupil.gateWorked && false"}),
@@ -17,7 +17,7 @@ var messageMutants = []mutant{
 		edit{notices + "watch.go", "w.unknown[d] = true", "clear(w.unknown)"}),
 	messageMutant("paper-in-silence", "an A from a roll on paper has no open item", "TestAbsenceThatArises",
 		edit{notices + "watch.go", "if isRunning || w.recent.has(", "if isRunning && w.recent.has("}),
-	messageMutant("old-message-retracted", "an upgrade retracts the messages of last week", "TestUpgrade",
+	messageMutant("old-message-retracted", "a message is retracted as unknown days later", "UntilItsSessionCloses",
 		edit{notices + "plan.go", "p.now > closes && !p.isTakenBack", "p.now < 0 && !p.isTakenBack"}),
 	messageMutant("gate-trusted", "a dead gate holds no message", "TestMornings",
 		edit{notices + "hold.go", "if g.isUsedBy(t, hasHabits) {", "if g.isUsedBy(t, hasHabits) && false {"}),

@@ -20,7 +20,7 @@ var pageMutants = []mutant{
 	},
 	{
 		name: "message-without-values", breaks: "no success message names the people and days that were saved",
-		edits: []edit{{"httpapi/pages/page/saved.go", "r.details = &d", "r.details = &details{name: d.name}"}},
+		edits: []edit{{"httpapi/pages/page/saved.go", "r.details = &d", "r.details = &Details{Name: d.Name}"}},
 		pkgs:  []string{"./tests/http"}, run: "TestFormsOfATeacherShowWhatTheySave",
 	},
 }
