@@ -48,6 +48,11 @@ func (l *leaderLoop) isFounded() bool {
 // found proposes the commands of Config.Genesis, unless they are already applied. After a temporary failure, the next
 // round of the leader loop tries again, possibly on another leader.
 func (l *leaderLoop) found() {
+	// The commit of check-ins may be deferred, and the state must show all that an earlier round has proposed. If Sync
+	// fails, the machine has halted or suspended itself.
+	if l.isFounded() || l.machine.Sync() != nil {
+		return
+	}
 	before, err := l.meta() // read first, so that a restore after the check cannot supply the epoch
 	if err != nil || l.isFounded() {
 		return
