@@ -9,9 +9,11 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/demo/proc"
+	"github.com/hadir-school/hadir/tests/needs"
 )
 
 func TestOnlyANodeThatExitsIsReportedWithItsLastLogLine(t *testing.T) {
+	needs.Programs(t, "shell", "sh")
 	log := filepath.Join(t.TempDir(), "n1.log")
 	if err := os.WriteFile(log, []byte("first line\nlast line\n"), 0o600); err != nil {
 		t.Fatal(err)
