@@ -102,7 +102,7 @@ const (
 	OldClockLevel = 19
 )
 
-// Level 20 is not released yet.
+// Level 20 was released in 0.9.0.
 const (
 	// DisputeLevel adds the flag [Blind] to the observations of a roll call.
 	DisputeLevel = 20

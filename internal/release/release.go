@@ -51,13 +51,17 @@ var All = []Release{
 		Version: "0.8.0", Commit: "dfe45f43720cf6392d221243408c37fa762a3a33",
 		Schema: 3, Level: 19, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
 	},
+	{
+		Version: "0.9.0",
+		Schema:  3, Level: 20, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
+	},
 }
 
 // Current is the version of this source. Between two releases it is the next version with the suffix -dev.
-const Current = "0.9.0-dev"
+const Current = "0.9.0"
 
 // Date is the day on which Current was released, as in the changelog. It is empty between two releases.
-const Date = ""
+const Date = "2027-01-10"
 
 // Newest returns the latest release. In a release commit, that is [Current] itself.
 func Newest() Release { return All[len(All)-1] }

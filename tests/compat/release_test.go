@@ -28,6 +28,7 @@ var frozen = map[uint32]string{
 	17: "deb4e610d91d465a29565625e69896b987c76759056cbace7c76c569f688cabd",
 	18: "5f466a94bc96e4ce7c8206c61fd84e974066bd383860beb38e02086b402b24f5",
 	19: "cd32006ffa4fb33395379c937f21e4ee3e8846c648441dfda3ff499206ae1549",
+	20: "3efabee0a0849fc6fd77acb8bee7eac7695745146b3c7827ddfa28361e30a740",
 }
 
 // checksum returns the SHA-256 of the names and contents of the files in a directory.
@@ -110,6 +111,10 @@ var releasedFeatures = map[uint32][]string{
 	17: {"Leaver", "SavedAt"},
 	18: {"BothLists", "EarlierTotals", "FirstCounted", "LargeClosing", "LostTime", "SecondClass", "UnchangedRow"},
 	19: {"Mention", "OldClock", "Photo", "RunsClass", "SheetChoice"},
+	20: {
+		"CalendarOrder", "Dispute", "Equipment", "Exit", "ExpiredPhoto", "Gap", "Imprint", "KeepYears", "LargeLesson",
+		"LastDay", "LessonReport", "Receipt", "Request", "Reversal", "SignOut", "Slip", "Undo",
+	},
 }
 
 // featureLevel matches the declaration of the command level of a feature. In a block of constants it matches only
