@@ -43,9 +43,6 @@ func (b PutBatch) For(user uint64) Note {
 	return b.Note
 }
 
-// IsNew implements [NewBody].
-func (b PutBatch) IsNew() bool { return PutFact{Content: b.Note}.IsNew() }
-
 func (b PutBatch) check() error {
 	people := len(b.Users) + len(b.Members)
 	switch n := b.Note; {

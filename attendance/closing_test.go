@@ -150,17 +150,13 @@ func TestFingerprintCoversOnlyTheResults(t *testing.T) {
 	}
 }
 
-func TestUpgradingClusterClosesWithoutTheImprint(t *testing.T) {
+func TestImprintChangesNoHashOfAClosing(t *testing.T) {
 	plain := Closing{GroupID: 1, Month: 20_788, Revision: 1, Name: "7B", Edition: Edition}
 	x := plain
 	x.Imprint, x.Cause = &Imprint{School: "SMP 1", Teachers: []uint64{2}}, 9
 	c := SystemCommand("n1", "key", PutFact{Content: x})
 
-	reduced, ok := c.Fit(MinLevel)
-	if !ok || c.Level() != Level || !reflect.DeepEqual(reduced.Body, PutFact{Content: plain}) {
-		t.Errorf("the previous level gets %+v, %t", reduced.Body, ok)
-	}
-	if reduced.BodyHash() != c.BodyHash() || x.Fingerprint() != plain.Fingerprint() {
+	if SystemCommand("n1", "key", PutFact{Content: plain}).BodyHash() != c.BodyHash() || x.Fingerprint() != plain.Fingerprint() {
 		t.Error("the imprint changes the hash of the body, or the fingerprint")
 	}
 }

@@ -53,9 +53,8 @@ func TestDepartmentIsAClubUnlessItSetsThePupilsHours(t *testing.T) {
 	}
 }
 
-func TestMeetingOfALargeDormitoryFitsACommandOfTheNewLevel(t *testing.T) {
-	levels := map[int]uint32{maxSmallLesson: MinLevel, maxSmallLesson + 1: Level, MaxLessonPupils: Level}
-	for pupils, level := range levels {
+func TestMeetingOfALargeDormitoryFitsACommand(t *testing.T) {
+	for _, pupils := range []int{maxSmallLesson, maxSmallLesson + 1, MaxLessonPupils} {
 		l := Lesson{Slot: Slot{GroupID: 1, TeacherID: 1, Day: 20_780, Until: 60}, Title: "Asrama", State: LessonHeld}
 		for i := range pupils {
 			user := uint64(1<<28 + i)
@@ -66,9 +65,9 @@ func TestMeetingOfALargeDormitoryFitsACommandOfTheNewLevel(t *testing.T) {
 		}
 
 		c := SystemCommand("n1", "", PutFact{Content: l})
-		_, err := EncodeEntry(Entry{Level: level, Cluster: ClusterID{1}, Salt: Salt{1}, Commands: []Command{c}})
-		if err != nil || c.Level() != level {
-			t.Errorf("%d pupils need level %d, want %d: %v", pupils, c.Level(), level, err)
+		_, err := EncodeEntry(Entry{Level: Level, Cluster: ClusterID{1}, Salt: Salt{1}, Commands: []Command{c}})
+		if err != nil {
+			t.Errorf("%d pupils: %v", pupils, err)
 		}
 	}
 }

@@ -325,39 +325,6 @@ type DeleteFact struct {
 	Since   Day // deletes only the version of a schedule that begins then; 0 for the whole fact
 }
 
-// IsNew implements [NewBody].
-func (b PutFact) IsNew() bool {
-	switch c := b.Content.(type) {
-	case Lesson:
-		return c.isNew()
-	case Note:
-		return c.hasLayout4()
-	case Duty:
-		return c.Post == VicePrincipalDuty
-	case Closing:
-		return c.hasLayout5()
-	case Notice:
-		return c.isPresenceByHand()
-	case Outage:
-		return true
-	}
-	return false
-}
-
-// Reduced implements [ReducibleBody].
-func (b PutFact) Reduced() Body {
-	switch c := b.Content.(type) {
-	case Lesson: // The request then stays until the homeroom teacher decides it.
-		b.Content = c.withoutRetractions()
-	case Closing: // The revision then prints the present names.
-		b.Content = c.chosen()
-	}
-	return b
-}
-
-// IsNew implements [NewBody].
-func (b DeleteFact) IsNew() bool { return b.Kind == OutageFact }
-
 func (b PutFact) check() error {
 	if b.Content == nil {
 		return errors.New("fact is missing")

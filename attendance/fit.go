@@ -30,7 +30,7 @@ func (c Command) Level() uint32 {
 
 func (c Command) isNew() bool {
 	body, ok := c.Body.(NewBody)
-	return ok && body.IsNew() || !c.Act.IsZero()
+	return ok && body.IsNew()
 }
 
 // Fit returns the command in the form that a cluster at the given level can apply, and reports whether there is one.
@@ -38,7 +38,6 @@ func (c Command) Fit(level uint32) (Command, bool) {
 	if level >= Level {
 		return c, true
 	}
-	c.Act = ActName{} // The command still takes effect, but cannot be undone together with others.
 	if body, ok := c.Body.(ReducibleBody); ok {
 		c.Body = body.Reduced()
 	}

@@ -51,41 +51,6 @@ func TestCommandIsFittedToTheLevel(t *testing.T) {
 	}
 }
 
-func TestRollCallLosesTheFlagBlindDuringAnUpgrade(t *testing.T) {
-	var roll PutRoll
-	roll.Observations.Added = []Observation{{Origin: Origin{Yields: YieldsToAll | Blind}}}
-	for level, want := range map[uint32]Yielding{MinLevel: YieldsToAll, Level: YieldsToAll | Blind} {
-		fitted, ok := Command{Body: roll}.Fit(level)
-		got, _ := fitted.Body.(PutRoll)
-		if !ok || got.Observations.Added[0].Yields != want {
-			t.Errorf("at level %d: %+v, %t; want the yielding %d", level, got.Observations, ok, want)
-		}
-	}
-	if !roll.IsNew() {
-		t.Error("fitting has changed the caller's command")
-	}
-}
-
-func TestCommandLosesItsActDuringAnUpgrade(t *testing.T) {
-	c := Command{Act: NameAct(ImportAct, "job"), Body: DeactivateUser{UserID: 7}}
-	for level, want := range map[uint32]ActName{MinLevel: {}, Level: c.Act} {
-		if fitted, ok := c.Fit(level); !ok || fitted.Act != want || fitted.Level() != level {
-			t.Errorf("at level %d: %+v, %t", level, fitted, ok)
-		}
-	}
-	if _, ok := (Command{Body: Undo{Seq: 1}}).Fit(MinLevel); ok {
-		t.Error("a node of the previous release would get an undo")
-	}
-}
-
-func TestVicePrincipalWaitsForTheUpgrade(t *testing.T) {
-	for post, want := range map[DutyKind]bool{PrincipalDuty: true, VicePrincipalDuty: false} {
-		if _, ok := (Command{Body: PutFact{Content: Duty{Post: post}}}).Fit(MinLevel); ok != want {
-			t.Errorf("%s fits the previous release: %t, want %t", post, ok, want)
-		}
-	}
-}
-
 func TestEntryRefusesCommandsAboveItsLevel(t *testing.T) {
 	commands := []Command{SystemCommand("n1", "", newAudit{Audit{Action: "a", Note: "new"}})}
 	for level, want := range map[uint32]error{MinLevel: ErrMalformed, Level: nil} {
@@ -99,14 +64,15 @@ func TestEntryRefusesCommandsAboveItsLevel(t *testing.T) {
 // fieldsAtMinLevel has the result of countFields for each body and each kind of fact of the previous release. It
 // changes only when MinLevel rises.
 var fieldsAtMinLevel = map[string]int{
-	"CheckIn": 25, "PutUser": 11, "DeactivateUser": 1, "SetPassword": 2, "PutGroup": 7, "DeleteGroup": 1,
+	"CheckIn": 25, "PutUser": 13, "DeactivateUser": 1, "SetPassword": 2, "PutGroup": 7, "DeleteGroup": 1,
 	"SetParams": 13, "SetClock": 1, "SetLevel": 1, "RotateSecret": 3, "BumpSignInEpoch": 1, "PutWatermark": 3,
 	"Resolve": 4, "Prune": 2, "Verify": 2, "PutToken": 7, "RevokeToken": 1, "Audit": 3, "Join": 6, "Promote": 5,
-	"UndoPromotion": 1, "BeginDay": 0, "ListSignIn": 7, "EndSignIn": 7, "EraseUser": 1, "PutFact": 3,
-	"DeleteFact": 4, "Upload": 7, "DecideLines": 6, "PutItem": 4, "PutBatch": 24, "PutTimeCorrection": 6, "PutRoll": 32,
-	"ReplaceSecrets": 4, "PutClockRun": 5, "PutPhotoPart": 5, "PutPhoto": 3, "Schedule": 11, "Assignment": 6,
-	"SpecialDay": 16, "Note": 18, "Correction": 14, "Duty": 9, "RollCall": 11, "Closing": 14, "Place": 4,
-	"Guardian": 7, "Notice": 19, "Link": 8, "Lesson": 35, "Observation": 12, "EarlierTotals": 6,
+	"UndoPromotion": 1, "BeginDay": 0, "ListSignIn": 7, "EndSignIn": 7, "EraseUser": 1, "PutFact": 3, "DeleteFact": 4,
+	"Upload": 8, "DecideLines": 6, "PutItem": 4, "PutBatch": 27, "PutTimeCorrection": 6, "PutRoll": 32,
+	"ReplaceSecrets": 4, "PutClockRun": 5, "PutPhotoPart": 5, "PutPhoto": 3, "RemoveUser": 1, "Undo": 2,
+	"Schedule": 11, "Assignment": 6, "SpecialDay": 17, "Note": 21, "Correction": 14, "Duty": 9, "RollCall": 11,
+	"Closing": 24, "Place": 4, "Guardian": 7, "Notice": 19, "Link": 9, "Lesson": 35, "Observation": 12,
+	"EarlierTotals": 6, "Outage": 6,
 }
 
 // countFields returns the number of values in a type, including those of nested structs.

@@ -33,16 +33,11 @@ func TestNoteCoversOnlyItsChosenDays(t *testing.T) {
 	}
 }
 
-func TestNoteWithGapsIsStoredAndWaitsForAnUpgrade(t *testing.T) {
+func TestNoteWithGapsIsStored(t *testing.T) {
 	n := noteFor(20_800, 20_803)
 	decoded, err := DecodeFact(Fact{ID: 1, Seq: 2, Content: n}.Encode())
 	if err != nil || decoded.Content != n {
 		t.Errorf("decoded %+v, %v", decoded, err)
-	}
-	for _, body := range []Body{PutFact{Content: n}, PutBatch{Note: n}} {
-		if _, ok := (Command{Body: body}).Fit(MinLevel); ok {
-			t.Errorf("a node of the previous release would get a %T with gaps", body)
-		}
 	}
 }
 

@@ -27,7 +27,7 @@ const (
 	MaxTopic        = 300        // characters
 )
 
-// maxSmallLesson is the number of pupils that a lesson may list below [LargeLessonLevel].
+// maxSmallLesson is the number of pupils that a lesson may list within the usual size of a command.
 const maxSmallLesson = 200
 
 // LessonState specifies whether a lesson took place. The values are append-only.
@@ -151,7 +151,7 @@ func (l Lesson) Periods() string {
 // Pupils returns the users of all three lists, ascending.
 func (l Lesson) Pupils() []uint64 { return Union(l.Present, Union(l.Late, l.Missing)) }
 
-// isLarge reports whether the lesson needs [LargeLessonLevel], as the meeting of a large dormitory does.
+// isLarge reports whether the lesson needs a larger command, as the meeting of a large dormitory does.
 func (l Lesson) isLarge() bool { return len(l.Present)+len(l.Late)+len(l.Missing) > maxSmallLesson }
 
 // Without returns a copy of the lesson without the given pupils and their reports.
@@ -353,11 +353,6 @@ func (l Lesson) chosen() Content {
 func (l Lesson) withoutRetractions() Lesson {
 	l.Reports = slices.DeleteFunc(slices.Clone(l.Reports), LeaveReport.IsRetraction)
 	return l
-}
-
-// isNew reports whether the lesson needs [LessonReportLevel] or [LargeLessonLevel].
-func (l Lesson) isNew() bool {
-	return slices.ContainsFunc(l.Reports, LeaveReport.IsRetraction) || l.isLarge()
 }
 
 // DecodeSlot reads only the slot from an encoded lesson fact. It does not allocate, so scanning a year of lessons is

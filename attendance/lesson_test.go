@@ -145,18 +145,14 @@ func TestMonthOfAnEarlierEditionNeedsTwoPresentMarksForACertainSkip(t *testing.T
 	}
 }
 
-func TestEarlierLevelGetsALessonWithoutItsRetractions(t *testing.T) {
+func TestRetractionsChangeNoHashOfALesson(t *testing.T) {
 	l := storyLesson("08:45-10:15")
 	l.Missing, l.Reports = []uint64{1, 2}, []LeaveReport{{UserID: 1, Code: Absent}, {UserID: 2, Code: Sick}}
 	c := Command{Body: PutFact{Content: l}}
 
-	fitted, ok := c.Fit(MinLevel)
-	if !ok || c.Level() != Level || fitted.BodyHash() != c.BodyHash() {
-		t.Fatalf("the command has level %d, and becomes %+v", c.Level(), fitted)
-	}
-	put, _ := fitted.Body.(PutFact)
-	if reduced, _ := put.Content.(Lesson); len(reduced.Reports) != 1 || reduced.Reports[0].Code != Sick {
-		t.Errorf("the reports are %+v", reduced.Reports)
+	l.Reports = l.Reports[1:]
+	if (Command{Body: PutFact{Content: l}}).BodyHash() != c.BodyHash() {
+		t.Error("a retraction changes the hash of the body")
 	}
 }
 

@@ -4,10 +4,10 @@ package attendance
 // records its level, and the leader raises the level with [SetLevel]. A released level never changes.
 const (
 	// Level is the highest command level that this binary supports. All features of the next release share it.
-	Level uint32 = 20
+	Level uint32 = 21
 	// MinLevel is the level of the previous release. A leader raises a lower level to it before any other command, so
 	// only a replay meets older entries.
-	MinLevel uint32 = 19
+	MinLevel uint32 = 20
 )
 
 // Each of the following constants is the level at which a rule of the state machine changed. An entry of a lower level
@@ -135,8 +135,6 @@ const (
 	ExitLevel = 20
 	// KeepYearsLevel keeps all school years until an administrator has set Params.KeepYears.
 	KeepYearsLevel = 20
-	// LargeLessonLevel lets a [Lesson] list as many pupils as a roll call, instead of 200.
-	LargeLessonLevel = 20
 	// UndoLevel adds [Undo] and Command.Act, and keeps the version of a fact that an update replaces.
 	UndoLevel = 20
 	// SignOutLevel keeps a summary of a user's expired sign-outs, so that setting the clock back revives no session.

@@ -163,15 +163,6 @@ type Upload struct {
 	IsMisdated bool
 }
 
-// IsNew implements [NewBody].
-func (b Upload) IsNew() bool { return b.IsMisdated }
-
-// Reduced implements [ReducibleBody]. The lines still await approval, but like any other old lines.
-func (b Upload) Reduced() Body {
-	b.IsMisdated = false
-	return b
-}
-
 // DecideLines is the command that accepts or discards lines that await approval, and removes them from the machine's
 // bundle. With Accept, each line becomes a check-in of its Kind. A line that cannot be accepted stays in the bundle.
 type DecideLines struct {

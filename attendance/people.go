@@ -71,9 +71,6 @@ type PutUser struct {
 	ActiveSince Day
 }
 
-// IsNew implements [NewBody].
-func (b PutUser) IsNew() bool { return b.LastDay != nil || b.ActiveSince != 0 }
-
 // SetIdentifier adds the change of an identifier to the command. An empty value removes the identifier.
 func (b *PutUser) SetIdentifier(id Identifier) {
 	if id.Kind == Email && id.Value != "" {

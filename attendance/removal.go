@@ -11,9 +11,6 @@ type RemoveUser struct{ UserID uint64 }
 // Op implements Body.
 func (RemoveUser) Op() Op { return OpRemoveUser }
 
-// IsNew implements [NewBody].
-func (RemoveUser) IsNew() bool { return true }
-
 func (b RemoveUser) check() error  { return need("user id", b.UserID) }
 func (b RemoveUser) canon(c codec) { c.fields(&b.UserID) }
 func (b RemoveUser) wire() message { return &pb.RemoveUser{UserId: b.UserID} }

@@ -50,20 +50,6 @@ type RollCode struct {
 // Op implements Body.
 func (PutRoll) Op() Op { return OpPutRoll }
 
-// IsNew implements NewBody.
-func (b PutRoll) IsNew() bool {
-	return slices.ContainsFunc(b.Observations.Added, func(o Observation) bool { return o.Yields.IsBlind() })
-}
-
-// Reduced implements ReducibleBody. Without the flag [Blind], the marks still count, but form no [Dispute].
-func (b PutRoll) Reduced() Body {
-	b.Observations.Added = slices.Clone(b.Observations.Added)
-	for i, o := range b.Observations.Added {
-		b.Observations.Added[i].Yields = o.Yields.Rule()
-	}
-	return b
-}
-
 // Facts returns the facts that l requires, in the order in which to store them: a correction, a note, both or neither.
 // after becomes [Correction.After].
 func (b PutRoll) Facts(l RollCode, after uint64) (all []Content) {

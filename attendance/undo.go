@@ -85,9 +85,6 @@ type Undo struct {
 // Op implements Body.
 func (Undo) Op() Op { return OpUndo }
 
-// IsNew implements [NewBody].
-func (Undo) IsNew() bool { return true }
-
 func (b Undo) check() error {
 	return cmp.Or(need("seq", b.Seq), CheckText("reason", b.Reason, MaxText))
 }

@@ -12,7 +12,7 @@ import (
 
 // newClassOfTwo returns a state with the class 1, and the pupils 1 (zulaikha) and 2.
 func newClassOfTwo(t *testing.T) *client {
-	c := newPupils(t, attendance.MinLevel)
+	c := newPupils(t, attendance.ImprintLevel-1)
 	c.done(attendance.PutGroup{Name: "7B", Kind: attendance.Class, AddMembers: []uint64{1, 2}})
 	return c
 }

@@ -140,7 +140,7 @@ func (c *client) observedRoll(day attendance.Day, user uint64, saw attendance.Co
 }
 
 func TestUndoRevertsAllSavesOfARollCall(t *testing.T) {
-	for _, level := range []uint32{attendance.MinLevel, attendance.Level} {
+	for _, level := range []uint32{attendance.UndoLevel - 1, attendance.Level} {
 		c, day := newTrip(t)
 		c.level = level
 		c.entered(sickOn(2, day, attendance.Approved))

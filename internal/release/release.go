@@ -52,16 +52,16 @@ var All = []Release{
 		Schema: 3, Level: 19, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
 	},
 	{
-		Version: "0.9.0",
-		Schema:  3, Level: 20, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
+		Version: "0.9.0", Commit: "02f07114ef39dd227649c384b78c12d110cce393",
+		Schema: 3, Level: 20, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
 	},
 }
 
 // Current is the version of this source. Between two releases it is the next version with the suffix -dev.
-const Current = "0.9.0"
+const Current = "0.10.0-dev"
 
 // Date is the day on which Current was released, as in the changelog. It is empty between two releases.
-const Date = "2027-01-10"
+const Date = ""
 
 // Newest returns the latest release. In a release commit, that is [Current] itself.
 func Newest() Release { return All[len(All)-1] }

@@ -63,9 +63,7 @@ func (w *Watcher) Step(ctx context.Context) error {
 
 	var changes []attendance.Body
 	_, err := w.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		if tx.Meta().Level == attendance.Level {
-			changes, err = w.changes(tx, contacts, len(away) == 0)
-		}
+		changes, err = w.changes(tx, contacts, len(away) == 0)
 		return err
 	})
 	if err != nil {

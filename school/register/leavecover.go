@@ -70,8 +70,8 @@ func EnterLeave(
 }
 
 // JoinOverDaysOff returns a new note without those gaps in which the person has no school day. Leave for Friday and
-// Monday thus becomes a plain note from Friday to Monday. Such a note needs no [attendance.GapLevel], and an API client
-// that reads only its first and its last day gets it right. JoinOverDaysOff checks no permissions.
+// Monday thus becomes a plain note from Friday to Monday. An API client that reads only the first and the last day of
+// such a note gets it right. JoinOverDaysOff checks no permissions.
 func JoinOverDaysOff(s *access.Scope, n attendance.Note) (attendance.Note, error) {
 	if n.Gaps == "" {
 		return n, nil

@@ -22,11 +22,11 @@ func newLetter(s *schooltest.School, days ...attendance.Day) (admin uint64, n at
 	return admin, n
 }
 
-func TestOnlyASkippedSchoolDayMakesLeaveWaitForAnUpgrade(t *testing.T) {
+func TestOnlyASkippedSchoolDayIsAGapInLeave(t *testing.T) {
 	const monday = schooltest.Monday
 	for name, tt := range map[string]struct {
-		days  []attendance.Day
-		waits bool
+		days   []attendance.Day
+		hasGap bool
 	}{
 		"Friday and Monday": {[]attendance.Day{monday + 4, monday + 7}, false},
 		"over a school day": {[]attendance.Day{monday, monday + 2}, true},
@@ -36,8 +36,7 @@ func TestOnlyASkippedSchoolDayMakesLeaveWaitForAnUpgrade(t *testing.T) {
 		stored, err := register.EnterLeave(t.Context(), s.Caller(admin), "key", n, "")
 		s.Must(err)
 
-		_, fits := attendance.Command{Body: attendance.PutFact{Content: stored}}.Fit(attendance.MinLevel)
-		if fits == tt.waits || stored.Dates != n.Dates {
+		if (stored.Gaps != "") != tt.hasGap || stored.Dates != n.Dates {
 			t.Errorf("%s: the note has the days %v", name, stored.Runs())
 		}
 	}

@@ -82,7 +82,7 @@ func TestClosedMonthKeepsThePrincipalWhoBecomesVicePrincipal(t *testing.T) {
 	s := world.NewNovember(t)
 	addPrincipal(s, 43, "Kartini", world.FirstOfNovember)
 	addPrincipal(s, 44, "Lilis", world.FirstOfNovember)
-	s.CloseAt(attendance.MinLevel)
+	s.CloseAt(attendance.ImprintLevel - 1)
 	signed := s.SignedPaper(world.AdminID, world.SignedSheet)
 	world.WantParts(t, signed, "Kartini", "Lilis")
 

@@ -133,7 +133,7 @@ func TestHomeEndsEarlierLeaversWithOneButton(t *testing.T) {
 	s.Node.SetUp(t, attendance.BeginDay{})
 	world.WantAbsent(t, s.Page(world.AdminID, "/admin"), card)
 
-	s.SetLevel(attendance.MinLevel)
+	s.SetLevel(attendance.LastDayLevel - 1)
 	s.Node.SetUp(t, attendance.SetLevel{Level: attendance.Level})
 	s.WantWords(world.AdminID, "/admin", "3 leavers can still sign in", "Ani · last day 23 Nov 2026",
 		"!Pupils without a class")
@@ -154,7 +154,7 @@ func TestHomeKeepsThoseWhoseSchoolYearOrHomeroomHasEnded(t *testing.T) {
 	ended := attendance.DayRange{Since: world.WeekStart + 1, Until: world.WeekStart + 1}
 	s.Node.SetUp(t, attendance.Join{GroupID: 1, Users: []uint64{world.AniID, world.BudiID}, DayRange: ended})
 	s.Node.SetUp(t, attendance.Join{GroupID: 1, Users: []uint64{world.TeacherID}, AsTeachers: true, DayRange: ended})
-	s.SetLevel(attendance.MinLevel)
+	s.SetLevel(attendance.LastDayLevel - 1)
 	s.Node.SetUp(t, attendance.SetLevel{Level: attendance.Level})
 	s.WantWords(world.AdminID, "/admin", "1 leaver can still sign in")
 
@@ -169,7 +169,7 @@ func TestHomeEndsATeacherWhoLeftHerClassInMidYear(t *testing.T) {
 	s := world.NewSchool(t)
 	ended := attendance.DayRange{Since: world.WeekStart + 1, Until: world.WeekStart + 1}
 	s.Node.SetUp(t, attendance.Join{GroupID: 1, Users: []uint64{world.TeacherID}, AsTeachers: true, DayRange: ended})
-	s.SetLevel(attendance.MinLevel)
+	s.SetLevel(attendance.LastDayLevel - 1)
 	s.Node.SetUp(t, attendance.SetLevel{Level: attendance.Level})
 	s.WantWords(world.AdminID, "/admin", "1 leaver can still sign in")
 	world.WantAbsent(t, s.Page(world.AdminID, "/admin"), `name="pick.2" value="on" checked`)

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/tests/http/world"
 )
 
@@ -91,16 +90,6 @@ func TestShortenedNoteIncludesTheDaysThatItGains(t *testing.T) {
 	s.Must(world.TeacherID, "PATCH /notes/1", `{"last":"2026-11-18"}`)
 	s.WantAni("2026-11-18", "sick")
 	s.WantAni("2026-11-19", "absent")
-}
-
-func TestSheetSaysWhichDaysItCanSaveDuringAnUpgrade(t *testing.T) {
-	t.Parallel()
-	s, mother := world.NewFamily(t)
-	s.Node.Set(func(n *world.FakeNode) { n.ProposeErr = cluster.ErrUpgrading })
-	const advice = "tick only school days that follow each other"
-	refused := mother.Post(world.AnisReport, world.Tiles("sick", world.Monday, "2026-11-25"),
-		http.StatusServiceUnavailable, advice)
-	wantTiles(t, refused, "[11-23] 11-24 [11-25]")
 }
 
 func TestSheetShowsCoveredDaysAndOffersTheNext(t *testing.T) {

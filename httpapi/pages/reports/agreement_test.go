@@ -168,7 +168,8 @@ func TestAbsenteesCountWholePupilsOnADayWithTwoSessions(t *testing.T) {
 
 func TestAbsenteesOfAClosedMonthKeepTheCountOfTheirRelease(t *testing.T) {
 	t.Parallel()
-	for edition, want := range map[uint32]string{attendance.MinLevel: "0.5 sick (S)", attendance.Edition: "1 sick (S)"} {
+	wants := map[uint32]string{attendance.EvidenceEdition - 1: "0.5 sick (S)", attendance.Edition: "1 sick (S)"}
+	for edition, want := range wants {
 		s := world.NewSchool(t)
 		world.HoursOn("2026-11-20", world.SplitDay)(s)
 		s.Must(world.AdminID, "POST /notes", `{"user_id":3,"first":"2026-11-20","session":1,"code":"sick"}`)

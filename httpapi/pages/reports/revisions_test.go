@@ -140,7 +140,7 @@ func TestRenewalGivesASheetTodaysNames(t *testing.T) {
 func TestRevisionOfAnEarlierReleaseKeepsTheNameOfItsGroup(t *testing.T) {
 	t.Parallel()
 	s := world.NewNovember(t)
-	s.CloseAt(attendance.MinLevel)
+	s.CloseAt(attendance.ImprintLevel - 1)
 	code := s.Sheet(world.November).Fingerprint
 	s.Must(world.AdminID, "PATCH /users/7", `{"name":"Siswa Satu"}`)
 	s.Must(world.AdminID, "PATCH /groups/3", `{"name":"XI/3"}`)

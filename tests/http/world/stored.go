@@ -72,7 +72,7 @@ func (s School) CloseAt(level uint32) {
 
 // DowngradeClosing removes from a closing what the release with that level did not store.
 func DowngradeClosing(x *attendance.Closing, level uint32) {
-	if level < attendance.Level {
+	if level < attendance.ImprintLevel {
 		x.Imprint = nil
 	}
 	if level > Release050 {
