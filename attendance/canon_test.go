@@ -426,6 +426,7 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 		"check_in FromOutside": true, "check_in InDoubt": true,
 		"put_fact Seq": true, "delete_fact Seq": true, "put_batch Seq": true, "put_batch Members": true,
 		"replace_secrets Users": true, "replace_secrets Seed": true, "upload IsMisdated": true,
+		"undo UserID": true,
 	}
 	for _, field := range []string{"Seq", "Call", "Codes", "Withdrawn", "Reason", "Observations"} { // derived
 		added["put_roll "+field] = true

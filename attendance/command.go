@@ -67,6 +67,7 @@ type Command struct {
 	Key       string    // idempotency key, 1 … 64 printable ASCII characters; "" for none
 	Node      string    // the node that received the request
 	Act       ActName   // the act that the command is a part of; zero if the command stands alone
+	Basis     *Basis    // what must be unchanged since the node has checked the command; nil for nothing
 	Body      Body
 }
 
@@ -102,7 +103,7 @@ func (c Command) Check() error {
 	case c.Node == "" || len(c.Node) > MaxNodeID || !printable(c.Node):
 		return fmt.Errorf("node id needs 1 … %d printable ASCII characters", MaxNodeID)
 	}
-	if err := cmp.Or(c.checkSender(), c.Act.check()); err != nil {
+	if err := cmp.Or(c.checkSender(), c.Act.check(), c.Basis.check()); err != nil {
 		return err
 	}
 	// For any other body, checkIn is zero. A badge is a card or a PIN, and OpUpload carries the PINs in the log of a

@@ -30,7 +30,7 @@ func (c Command) Level() uint32 {
 
 func (c Command) isNew() bool {
 	body, ok := c.Body.(NewBody)
-	return ok && body.IsNew()
+	return ok && body.IsNew() || c.Basis != nil
 }
 
 // Fit returns the command in the form that a cluster at the given level can apply, and reports whether there is one.
@@ -38,6 +38,7 @@ func (c Command) Fit(level uint32) (Command, bool) {
 	if level >= Level {
 		return c, true
 	}
+	c.Basis = nil // The command takes effect even if the state has changed since its check.
 	if body, ok := c.Body.(ReducibleBody); ok {
 		c.Body = body.Reduced()
 	}

@@ -51,6 +51,16 @@ func TestCommandIsFittedToTheLevel(t *testing.T) {
 	}
 }
 
+func TestCommandLosesItsBasisDuringAnUpgrade(t *testing.T) {
+	c := Command{Basis: &Basis{Seq: 9}, Body: Undo{Seq: 7, UserID: 2}}
+	for level, want := range map[uint32]Command{MinLevel: {Body: Undo{Seq: 7}}, Level: c} {
+		fitted, ok := c.Fit(level)
+		if !ok || fitted != want || fitted.Level() != level || fitted.BodyHash() != c.BodyHash() {
+			t.Errorf("at level %d: %+v, %t", level, fitted, ok)
+		}
+	}
+}
+
 func TestEntryRefusesCommandsAboveItsLevel(t *testing.T) {
 	commands := []Command{SystemCommand("n1", "", newAudit{Audit{Action: "a", Note: "new"}})}
 	for level, want := range map[uint32]error{MinLevel: ErrMalformed, Level: nil} {

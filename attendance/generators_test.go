@@ -560,7 +560,7 @@ func validBody(t *rapid.T, op Op) Body {
 	case OpEraseUser:
 		return EraseUser{UserID: validID(t)}
 	case OpUndo:
-		return Undo{Seq: validID(t), Reason: validName(t)}
+		return Undo{Seq: validID(t), Reason: validName(t), UserID: anyUint(t)}
 	case OpRemoveUser:
 		return RemoveUser{UserID: validID(t)}
 	case OpListSignIn:
@@ -617,6 +617,12 @@ func validCommand(t *rapid.T, op Op) Command {
 	}
 	if anyBool(t) {
 		c.Act = NameAct(ActKind(rapid.IntRange(int(EntryAct), int(CardLinkAct)).Draw(t, "act")), c.Key)
+	}
+	if op == OpUndo && anyBool(t) {
+		c.Basis = &Basis{
+			Seq: anyUint(t), Users: []uint64{validID(t)}, Groups: []uint64{validID(t)}, Everyone: anyBool(t),
+			Days: Day(rapid.IntRange(0, 30_000).Draw(t, "day")).Onwards(), CheckIns: anyBool(t),
+		}
 	}
 	if op == OpUpload {
 		c.Principal.Kind = DevicePrincipal

@@ -138,6 +138,9 @@ type Outcome struct {
 	Replayed  bool    // decided earlier under the same key
 }
 
+// IsStale reports whether the command was refused because its [Basis] has changed. No event records that refusal.
+func (o Outcome) IsStale() bool { return o.Reason == FactChanged && o.Seq == 0 }
+
 // IsRepeat reports whether a check-in is a duplicate that leaves the person's whereabouts unchanged.
 func (o Outcome) IsRepeat() bool { return o.Status == DuplicateStatus && o.Reason != Reversal }
 

@@ -80,10 +80,20 @@ func decodeActName(b []byte) (n ActName, _ error) {
 type Undo struct {
 	Seq    uint64 // any event of the act
 	Reason string // may be empty
+	UserID uint64 // the only person whom the act concerns, whose erasure erases Reason, too; 0 for none
 }
 
 // Op implements Body.
 func (Undo) Op() Op { return OpUndo }
+
+// IsNew implements [NewBody].
+func (b Undo) IsNew() bool { return b.UserID != 0 }
+
+// Reduced implements [ReducibleBody].
+func (b Undo) Reduced() Body {
+	b.UserID = 0
+	return b
+}
 
 func (b Undo) check() error {
 	return cmp.Or(need("seq", b.Seq), CheckText("reason", b.Reason, MaxText))
@@ -91,15 +101,15 @@ func (b Undo) check() error {
 
 func (b Undo) canon(c codec) { c.fields(&b.Seq, &b.Reason) }
 
-func (b Undo) wire() message { return &pb.Undo{Seq: b.Seq, Reason: b.Reason} }
+func (b Undo) wire() message { return &pb.Undo{Seq: b.Seq, Reason: b.Reason, UserId: b.UserID} }
 
-func decodeUndo(m *pb.Undo) (Body, error) { return Undo{m.Seq, m.Reason}, nil }
+func decodeUndo(m *pb.Undo) (Body, error) { return Undo{m.Seq, m.Reason, m.UserId}, nil }
 
 // UndoStep is the decision of an [Undo]. The events of the reverted changes precede it.
 type UndoStep struct {
 	Act    uint64 // id of the act
 	Kind   ActKind
-	UserID uint64 // the person of an EntryAct or a CardLinkAct; otherwise 0
+	UserID uint64 // the person of an act about one person; otherwise 0
 	Reason string
 
 	Reverted, Stayed uint64 // number of changes in this step that were reverted, and that stay

@@ -206,7 +206,7 @@ func (c Command) wire() (*pb.Command, error) {
 	}
 	w := &pb.Command{
 		Op: pb.Op(c.Body.Op()), PrincipalKind: uint32(c.Principal.Kind), PrincipalId: c.Principal.ID,
-		Key: c.Key, NodeId: c.Node, Body: body, TokenId: c.APIToken, Act: c.Act.wire(),
+		Key: c.Key, NodeId: c.Node, Body: body, TokenId: c.APIToken, Act: c.Act.wire(), Basis: c.Basis.wire(),
 		SenderRole: uint32(c.Sender.Role), SenderSession: uint64(c.Sender.SignIn),
 		SenderEpoch: c.Sender.Epoch, SenderGlobal: c.Sender.Global, SenderSecret: c.Sender.Secret,
 	}
@@ -222,7 +222,9 @@ func fromWire(w *pb.Command) (Command, error) {
 	if w.Op <= 0 || w.Op > 255 || decoders[Op(w.Op)] == nil {
 		return Command{}, fmt.Errorf("%w %d", ErrUnknownOp, w.Op)
 	}
-	if len(w.ProtoReflect().GetUnknown()) > 0 || w.PrincipalKind > 255 || w.SenderRole > 255 {
+	hasUnknown := len(w.ProtoReflect().GetUnknown()) > 0 ||
+		w.Basis != nil && len(w.Basis.ProtoReflect().GetUnknown()) > 0
+	if hasUnknown || w.PrincipalKind > 255 || w.SenderRole > 255 {
 		return Command{}, fmt.Errorf("%w: unknown fields", ErrMalformed)
 	}
 	size := proto.Size(w)
@@ -242,7 +244,7 @@ func fromWire(w *pb.Command) (Command, error) {
 	}
 	c := Command{
 		Principal: Principal{Kind: PrincipalKind(w.PrincipalKind), ID: w.PrincipalId},
-		Key:       w.Key, Node: w.NodeId, Body: body, APIToken: w.TokenId, Act: act,
+		Key:       w.Key, Node: w.NodeId, Body: body, APIToken: w.TokenId, Act: act, Basis: decodeBasis(w.Basis),
 		Sender: Sender{
 			Role: Role(w.SenderRole), SignIn: SignInID(w.SenderSession),
 			Epoch: w.SenderEpoch, Global: w.SenderGlobal, Secret: w.SenderSecret,

@@ -183,7 +183,7 @@ func (a *applier) withoutKey() *applier {
 //
 // A retry under a known idempotency key returns the first outcome, even if the sender has lost its permissions since.
 // An earlier copy of a check-in may change that outcome (copy.go). Any other command appends exactly one event of its
-// own, unless its operation is quiet ([attendance.Op.Quiet]).
+// own, unless its operation is quiet ([attendance.Op.Quiet]) or its basis is stale (basis.go).
 func (a *applier) apply() (attendance.Outcome, error) {
 	// Check the sender's session or token. A refusal applies only if the command is not a retry.
 	refusal, err := a.admit()
@@ -203,6 +203,10 @@ func (a *applier) apply() (attendance.Outcome, error) {
 	}
 	if refusal != attendance.NoReason {
 		return a.refuseSender(refusal)
+	}
+	// The node checks a stale command again, and proposes it under the same key.
+	if isStale, err := a.isStale(); err != nil || isStale {
+		return a.quiet(attendance.FactChanged, err)
 	}
 
 	if needsCurrentMemberships(a.Body) {

@@ -150,6 +150,14 @@
 //   - Manually accepted lines are subject to the duplicate rule. Their events have no idempotency key.
 //   - Users cannot accept their own lines.
 //
+// # Checks by the receiving node
+//
+// A rule in this package can never be deleted, so the receiving node decides the rules of the school. Its command
+// carries an [attendance.Basis]: the position of its check, and the people, groups and days that the check has read.
+//
+//   - The command is refused if a later event concerns its basis. That refusal has no event, and leaves the key unused.
+//   - A retry gets the first decision under its key, whatever its basis is.
+//
 // # Senders
 //
 //   - A command with an [attendance.Sender] takes effect only if the user is still active, has the same role, and is

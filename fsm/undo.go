@@ -47,8 +47,7 @@ func (a *applier) checkReverts(all []store.Revert) attendance.Reason {
 		if a.sentBy(x.UserID) && x.IsRulingAbout(x.UserID) {
 			return attendance.OwnCase
 		}
-		isAboutAdmin := x.Before.User.Role == attendance.Admin || x.After.User.Role == attendance.Admin
-		if a.APIToken != 0 && isAboutAdmin && !x.Stays { // See needsSignIn.
+		if a.APIToken != 0 && x.ChangesAdmin() { // See needsSignIn.
 			return attendance.NeedsSignIn
 		}
 	}
@@ -60,15 +59,18 @@ func (a *applier) describeStep(b attendance.Undo, act store.Act, step store.Undo
 	d := attendance.UndoStep{Act: act.ID, Kind: act.Kind, Reason: b.Reason, IsLast: step.IsLast}
 	d.Reverted = step.Reverted()
 	d.Stayed = uint64(len(step.Reverts)) - d.Reverted
-	if act.Kind != attendance.EntryAct && act.Kind != attendance.CardLinkAct {
+	d.UserID = b.UserID
+	if act.Kind == attendance.EntryAct || act.Kind == attendance.CardLinkAct {
+		entry, err := a.Event(act.ID)
+		if err != nil {
+			return d, err
+		}
+		d.UserID = entry.DataSubject()
+	}
+	if d.UserID == 0 {
 		return d, nil
 	}
 
-	entry, err := a.Event(act.ID)
-	if err != nil {
-		return d, err
-	}
-	d.UserID = entry.DataSubject()
 	isErased, err := a.IsErased(d.UserID)
 	if err != nil {
 		return d, err

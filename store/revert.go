@@ -71,6 +71,11 @@ func (x Revert) IsRulingAbout(user uint64) bool {
 	return isRuling || x.Kind == CheckInRevert || x.Kind == PersonRevert
 }
 
+// ChangesAdmin reports whether reverting x changes an administrator's account, which an API token may not do.
+func (x Revert) ChangesAdmin() bool {
+	return !x.Stays && (x.Before.User.Role == attendance.Admin || x.After.User.Role == attendance.Admin)
+}
+
 // UndoStep is the part of an act that one command reverts.
 type UndoStep struct {
 	Reverts []Revert

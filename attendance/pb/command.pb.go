@@ -262,7 +262,8 @@ type Command struct {
 	SenderEpoch   uint64 `protobuf:"varint,10,opt,name=sender_epoch,json=senderEpoch,proto3" json:"sender_epoch,omitempty"`
 	SenderGlobal  uint64 `protobuf:"varint,11,opt,name=sender_global,json=senderGlobal,proto3" json:"sender_global,omitempty"`
 	SenderSecret  uint64 `protobuf:"varint,12,opt,name=sender_secret,json=senderSecret,proto3" json:"sender_secret,omitempty"`
-	Act           []byte `protobuf:"bytes,13,opt,name=act,proto3" json:"act,omitempty"` // kind (1 byte) and hash (16) of the act's name; since level 20
+	Act           []byte `protobuf:"bytes,13,opt,name=act,proto3" json:"act,omitempty"`     // kind (1 byte) and hash (16) of the act's name; since level 20
+	Basis         *Basis `protobuf:"bytes,14,opt,name=basis,proto3" json:"basis,omitempty"` // since level 21
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -388,6 +389,106 @@ func (x *Command) GetAct() []byte {
 	return nil
 }
 
+func (x *Command) GetBasis() *Basis {
+	if x != nil {
+		return x.Basis
+	}
+	return nil
+}
+
+// Basis is the part of the state against which the receiving node has checked a command.
+type Basis struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`
+	Users         []uint64               `protobuf:"varint,2,rep,packed,name=users,proto3" json:"users,omitempty"`
+	Groups        []uint64               `protobuf:"varint,3,rep,packed,name=groups,proto3" json:"groups,omitempty"`
+	Everyone      bool                   `protobuf:"varint,4,opt,name=everyone,proto3" json:"everyone,omitempty"`
+	Since         int32                  `protobuf:"varint,5,opt,name=since,proto3" json:"since,omitempty"`
+	Until         int32                  `protobuf:"varint,6,opt,name=until,proto3" json:"until,omitempty"`
+	CheckIns      bool                   `protobuf:"varint,7,opt,name=check_ins,json=checkIns,proto3" json:"check_ins,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Basis) Reset() {
+	*x = Basis{}
+	mi := &file_attendance_pb_command_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Basis) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Basis) ProtoMessage() {}
+
+func (x *Basis) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Basis.ProtoReflect.Descriptor instead.
+func (*Basis) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Basis) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *Basis) GetUsers() []uint64 {
+	if x != nil {
+		return x.Users
+	}
+	return nil
+}
+
+func (x *Basis) GetGroups() []uint64 {
+	if x != nil {
+		return x.Groups
+	}
+	return nil
+}
+
+func (x *Basis) GetEveryone() bool {
+	if x != nil {
+		return x.Everyone
+	}
+	return false
+}
+
+func (x *Basis) GetSince() int32 {
+	if x != nil {
+		return x.Since
+	}
+	return 0
+}
+
+func (x *Basis) GetUntil() int32 {
+	if x != nil {
+		return x.Until
+	}
+	return 0
+}
+
+func (x *Basis) GetCheckIns() bool {
+	if x != nil {
+		return x.CheckIns
+	}
+	return false
+}
+
 type CheckIn struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	UserId        uint64                 `protobuf:"varint,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
@@ -424,7 +525,7 @@ type CheckIn struct {
 
 func (x *CheckIn) Reset() {
 	*x = CheckIn{}
-	mi := &file_attendance_pb_command_proto_msgTypes[2]
+	mi := &file_attendance_pb_command_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -436,7 +537,7 @@ func (x *CheckIn) String() string {
 func (*CheckIn) ProtoMessage() {}
 
 func (x *CheckIn) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[2]
+	mi := &file_attendance_pb_command_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -449,7 +550,7 @@ func (x *CheckIn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckIn.ProtoReflect.Descriptor instead.
 func (*CheckIn) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{2}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *CheckIn) GetUserId() uint64 {
@@ -660,7 +761,7 @@ type PutUser struct {
 
 func (x *PutUser) Reset() {
 	*x = PutUser{}
-	mi := &file_attendance_pb_command_proto_msgTypes[3]
+	mi := &file_attendance_pb_command_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -672,7 +773,7 @@ func (x *PutUser) String() string {
 func (*PutUser) ProtoMessage() {}
 
 func (x *PutUser) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[3]
+	mi := &file_attendance_pb_command_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -685,7 +786,7 @@ func (x *PutUser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutUser.ProtoReflect.Descriptor instead.
 func (*PutUser) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{3}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *PutUser) GetUserId() uint64 {
@@ -795,7 +896,7 @@ type DeactivateUser struct {
 
 func (x *DeactivateUser) Reset() {
 	*x = DeactivateUser{}
-	mi := &file_attendance_pb_command_proto_msgTypes[4]
+	mi := &file_attendance_pb_command_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -807,7 +908,7 @@ func (x *DeactivateUser) String() string {
 func (*DeactivateUser) ProtoMessage() {}
 
 func (x *DeactivateUser) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[4]
+	mi := &file_attendance_pb_command_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -820,7 +921,7 @@ func (x *DeactivateUser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeactivateUser.ProtoReflect.Descriptor instead.
 func (*DeactivateUser) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{4}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *DeactivateUser) GetUserId() uint64 {
@@ -840,7 +941,7 @@ type SetPassword struct {
 
 func (x *SetPassword) Reset() {
 	*x = SetPassword{}
-	mi := &file_attendance_pb_command_proto_msgTypes[5]
+	mi := &file_attendance_pb_command_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -852,7 +953,7 @@ func (x *SetPassword) String() string {
 func (*SetPassword) ProtoMessage() {}
 
 func (x *SetPassword) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[5]
+	mi := &file_attendance_pb_command_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -865,7 +966,7 @@ func (x *SetPassword) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPassword.ProtoReflect.Descriptor instead.
 func (*SetPassword) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{5}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *SetPassword) GetUserId() uint64 {
@@ -898,7 +999,7 @@ type PutGroup struct {
 
 func (x *PutGroup) Reset() {
 	*x = PutGroup{}
-	mi := &file_attendance_pb_command_proto_msgTypes[6]
+	mi := &file_attendance_pb_command_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -910,7 +1011,7 @@ func (x *PutGroup) String() string {
 func (*PutGroup) ProtoMessage() {}
 
 func (x *PutGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[6]
+	mi := &file_attendance_pb_command_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -923,7 +1024,7 @@ func (x *PutGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutGroup.ProtoReflect.Descriptor instead.
 func (*PutGroup) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{6}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *PutGroup) GetGroupId() uint64 {
@@ -984,7 +1085,7 @@ type DeleteGroup struct {
 
 func (x *DeleteGroup) Reset() {
 	*x = DeleteGroup{}
-	mi := &file_attendance_pb_command_proto_msgTypes[7]
+	mi := &file_attendance_pb_command_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -996,7 +1097,7 @@ func (x *DeleteGroup) String() string {
 func (*DeleteGroup) ProtoMessage() {}
 
 func (x *DeleteGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[7]
+	mi := &file_attendance_pb_command_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1009,7 +1110,7 @@ func (x *DeleteGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteGroup.ProtoReflect.Descriptor instead.
 func (*DeleteGroup) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{7}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *DeleteGroup) GetGroupId() uint64 {
@@ -1040,7 +1141,7 @@ type SetParams struct {
 
 func (x *SetParams) Reset() {
 	*x = SetParams{}
-	mi := &file_attendance_pb_command_proto_msgTypes[8]
+	mi := &file_attendance_pb_command_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1052,7 +1153,7 @@ func (x *SetParams) String() string {
 func (*SetParams) ProtoMessage() {}
 
 func (x *SetParams) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[8]
+	mi := &file_attendance_pb_command_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1065,7 +1166,7 @@ func (x *SetParams) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetParams.ProtoReflect.Descriptor instead.
 func (*SetParams) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{8}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *SetParams) GetWindowMs() int64 {
@@ -1168,7 +1269,7 @@ type SetClock struct {
 
 func (x *SetClock) Reset() {
 	*x = SetClock{}
-	mi := &file_attendance_pb_command_proto_msgTypes[9]
+	mi := &file_attendance_pb_command_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1180,7 +1281,7 @@ func (x *SetClock) String() string {
 func (*SetClock) ProtoMessage() {}
 
 func (x *SetClock) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[9]
+	mi := &file_attendance_pb_command_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1193,7 +1294,7 @@ func (x *SetClock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetClock.ProtoReflect.Descriptor instead.
 func (*SetClock) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{9}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *SetClock) GetClockMs() int64 {
@@ -1212,7 +1313,7 @@ type SetLevel struct {
 
 func (x *SetLevel) Reset() {
 	*x = SetLevel{}
-	mi := &file_attendance_pb_command_proto_msgTypes[10]
+	mi := &file_attendance_pb_command_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1224,7 +1325,7 @@ func (x *SetLevel) String() string {
 func (*SetLevel) ProtoMessage() {}
 
 func (x *SetLevel) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[10]
+	mi := &file_attendance_pb_command_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1237,7 +1338,7 @@ func (x *SetLevel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetLevel.ProtoReflect.Descriptor instead.
 func (*SetLevel) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{10}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *SetLevel) GetLevel() uint32 {
@@ -1258,7 +1359,7 @@ type RotateSecret struct {
 
 func (x *RotateSecret) Reset() {
 	*x = RotateSecret{}
-	mi := &file_attendance_pb_command_proto_msgTypes[11]
+	mi := &file_attendance_pb_command_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1270,7 +1371,7 @@ func (x *RotateSecret) String() string {
 func (*RotateSecret) ProtoMessage() {}
 
 func (x *RotateSecret) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[11]
+	mi := &file_attendance_pb_command_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1283,7 +1384,7 @@ func (x *RotateSecret) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RotateSecret.ProtoReflect.Descriptor instead.
 func (*RotateSecret) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{11}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *RotateSecret) GetName() string {
@@ -1316,7 +1417,7 @@ type BumpSessionEpoch struct {
 
 func (x *BumpSessionEpoch) Reset() {
 	*x = BumpSessionEpoch{}
-	mi := &file_attendance_pb_command_proto_msgTypes[12]
+	mi := &file_attendance_pb_command_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1328,7 +1429,7 @@ func (x *BumpSessionEpoch) String() string {
 func (*BumpSessionEpoch) ProtoMessage() {}
 
 func (x *BumpSessionEpoch) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[12]
+	mi := &file_attendance_pb_command_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1341,7 +1442,7 @@ func (x *BumpSessionEpoch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BumpSessionEpoch.ProtoReflect.Descriptor instead.
 func (*BumpSessionEpoch) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{12}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *BumpSessionEpoch) GetUserId() uint64 {
@@ -1362,7 +1463,7 @@ type ExportMark struct {
 
 func (x *ExportMark) Reset() {
 	*x = ExportMark{}
-	mi := &file_attendance_pb_command_proto_msgTypes[13]
+	mi := &file_attendance_pb_command_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1374,7 +1475,7 @@ func (x *ExportMark) String() string {
 func (*ExportMark) ProtoMessage() {}
 
 func (x *ExportMark) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[13]
+	mi := &file_attendance_pb_command_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1387,7 +1488,7 @@ func (x *ExportMark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportMark.ProtoReflect.Descriptor instead.
 func (*ExportMark) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{13}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ExportMark) GetTarget() string {
@@ -1423,7 +1524,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_attendance_pb_command_proto_msgTypes[14]
+	mi := &file_attendance_pb_command_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1435,7 +1536,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[14]
+	mi := &file_attendance_pb_command_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1448,7 +1549,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{14}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Resolve) GetSeq() uint64 {
@@ -1489,7 +1590,7 @@ type Prune struct {
 
 func (x *Prune) Reset() {
 	*x = Prune{}
-	mi := &file_attendance_pb_command_proto_msgTypes[15]
+	mi := &file_attendance_pb_command_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1501,7 +1602,7 @@ func (x *Prune) String() string {
 func (*Prune) ProtoMessage() {}
 
 func (x *Prune) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[15]
+	mi := &file_attendance_pb_command_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1514,7 +1615,7 @@ func (x *Prune) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prune.ProtoReflect.Descriptor instead.
 func (*Prune) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{15}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Prune) GetFloorMs() int64 {
@@ -1541,7 +1642,7 @@ type Verify struct {
 
 func (x *Verify) Reset() {
 	*x = Verify{}
-	mi := &file_attendance_pb_command_proto_msgTypes[16]
+	mi := &file_attendance_pb_command_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1553,7 +1654,7 @@ func (x *Verify) String() string {
 func (*Verify) ProtoMessage() {}
 
 func (x *Verify) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[16]
+	mi := &file_attendance_pb_command_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1566,7 +1667,7 @@ func (x *Verify) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verify.ProtoReflect.Descriptor instead.
 func (*Verify) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{16}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Verify) GetSeq() uint64 {
@@ -1598,7 +1699,7 @@ type PutToken struct {
 
 func (x *PutToken) Reset() {
 	*x = PutToken{}
-	mi := &file_attendance_pb_command_proto_msgTypes[17]
+	mi := &file_attendance_pb_command_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1610,7 +1711,7 @@ func (x *PutToken) String() string {
 func (*PutToken) ProtoMessage() {}
 
 func (x *PutToken) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[17]
+	mi := &file_attendance_pb_command_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1623,7 +1724,7 @@ func (x *PutToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutToken.ProtoReflect.Descriptor instead.
 func (*PutToken) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{17}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *PutToken) GetTokenId() uint64 {
@@ -1684,7 +1785,7 @@ type RevokeToken struct {
 
 func (x *RevokeToken) Reset() {
 	*x = RevokeToken{}
-	mi := &file_attendance_pb_command_proto_msgTypes[18]
+	mi := &file_attendance_pb_command_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1696,7 +1797,7 @@ func (x *RevokeToken) String() string {
 func (*RevokeToken) ProtoMessage() {}
 
 func (x *RevokeToken) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[18]
+	mi := &file_attendance_pb_command_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1709,7 +1810,7 @@ func (x *RevokeToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeToken.ProtoReflect.Descriptor instead.
 func (*RevokeToken) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{18}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *RevokeToken) GetTokenId() uint64 {
@@ -1730,7 +1831,7 @@ type Audit struct {
 
 func (x *Audit) Reset() {
 	*x = Audit{}
-	mi := &file_attendance_pb_command_proto_msgTypes[19]
+	mi := &file_attendance_pb_command_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1742,7 +1843,7 @@ func (x *Audit) String() string {
 func (*Audit) ProtoMessage() {}
 
 func (x *Audit) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[19]
+	mi := &file_attendance_pb_command_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1755,7 +1856,7 @@ func (x *Audit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Audit.ProtoReflect.Descriptor instead.
 func (*Audit) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{19}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Audit) GetAction() string {
@@ -1793,7 +1894,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_attendance_pb_command_proto_msgTypes[20]
+	mi := &file_attendance_pb_command_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1805,7 +1906,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[20]
+	mi := &file_attendance_pb_command_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1818,7 +1919,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{20}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Join) GetGroupId() uint64 {
@@ -1876,7 +1977,7 @@ type Promote struct {
 
 func (x *Promote) Reset() {
 	*x = Promote{}
-	mi := &file_attendance_pb_command_proto_msgTypes[21]
+	mi := &file_attendance_pb_command_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1888,7 +1989,7 @@ func (x *Promote) String() string {
 func (*Promote) ProtoMessage() {}
 
 func (x *Promote) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[21]
+	mi := &file_attendance_pb_command_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1901,7 +2002,7 @@ func (x *Promote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Promote.ProtoReflect.Descriptor instead.
 func (*Promote) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{21}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Promote) GetFrom() uint64 {
@@ -1948,7 +2049,7 @@ type UndoPromotion struct {
 
 func (x *UndoPromotion) Reset() {
 	*x = UndoPromotion{}
-	mi := &file_attendance_pb_command_proto_msgTypes[22]
+	mi := &file_attendance_pb_command_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1960,7 +2061,7 @@ func (x *UndoPromotion) String() string {
 func (*UndoPromotion) ProtoMessage() {}
 
 func (x *UndoPromotion) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[22]
+	mi := &file_attendance_pb_command_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1973,7 +2074,7 @@ func (x *UndoPromotion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UndoPromotion.ProtoReflect.Descriptor instead.
 func (*UndoPromotion) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{22}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *UndoPromotion) GetFrom() uint64 {
@@ -1991,7 +2092,7 @@ type BeginDay struct {
 
 func (x *BeginDay) Reset() {
 	*x = BeginDay{}
-	mi := &file_attendance_pb_command_proto_msgTypes[23]
+	mi := &file_attendance_pb_command_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2003,7 +2104,7 @@ func (x *BeginDay) String() string {
 func (*BeginDay) ProtoMessage() {}
 
 func (x *BeginDay) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[23]
+	mi := &file_attendance_pb_command_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2016,7 +2117,7 @@ func (x *BeginDay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BeginDay.ProtoReflect.Descriptor instead.
 func (*BeginDay) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{23}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{24}
 }
 
 // Since level 4: the body of OP_LIST_SESSION and OP_END_SESSION.
@@ -2035,7 +2136,7 @@ type Session struct {
 
 func (x *Session) Reset() {
 	*x = Session{}
-	mi := &file_attendance_pb_command_proto_msgTypes[24]
+	mi := &file_attendance_pb_command_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2047,7 +2148,7 @@ func (x *Session) String() string {
 func (*Session) ProtoMessage() {}
 
 func (x *Session) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[24]
+	mi := &file_attendance_pb_command_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2060,7 +2161,7 @@ func (x *Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Session.ProtoReflect.Descriptor instead.
 func (*Session) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{24}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Session) GetUserId() uint64 {
@@ -2122,7 +2223,7 @@ type EraseUser struct {
 
 func (x *EraseUser) Reset() {
 	*x = EraseUser{}
-	mi := &file_attendance_pb_command_proto_msgTypes[25]
+	mi := &file_attendance_pb_command_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2134,7 +2235,7 @@ func (x *EraseUser) String() string {
 func (*EraseUser) ProtoMessage() {}
 
 func (x *EraseUser) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[25]
+	mi := &file_attendance_pb_command_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2147,7 +2248,7 @@ func (x *EraseUser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EraseUser.ProtoReflect.Descriptor instead.
 func (*EraseUser) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{25}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *EraseUser) GetUserId() uint64 {
@@ -2167,7 +2268,7 @@ type RemoveUser struct {
 
 func (x *RemoveUser) Reset() {
 	*x = RemoveUser{}
-	mi := &file_attendance_pb_command_proto_msgTypes[26]
+	mi := &file_attendance_pb_command_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2179,7 +2280,7 @@ func (x *RemoveUser) String() string {
 func (*RemoveUser) ProtoMessage() {}
 
 func (x *RemoveUser) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[26]
+	mi := &file_attendance_pb_command_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2192,7 +2293,7 @@ func (x *RemoveUser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveUser.ProtoReflect.Descriptor instead.
 func (*RemoveUser) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{26}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *RemoveUser) GetUserId() uint64 {
@@ -2211,7 +2312,7 @@ type PutFact struct {
 
 func (x *PutFact) Reset() {
 	*x = PutFact{}
-	mi := &file_attendance_pb_command_proto_msgTypes[27]
+	mi := &file_attendance_pb_command_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2223,7 +2324,7 @@ func (x *PutFact) String() string {
 func (*PutFact) ProtoMessage() {}
 
 func (x *PutFact) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[27]
+	mi := &file_attendance_pb_command_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2236,7 +2337,7 @@ func (x *PutFact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutFact.ProtoReflect.Descriptor instead.
 func (*PutFact) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{27}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *PutFact) GetFact() []byte {
@@ -2258,7 +2359,7 @@ type DeleteFact struct {
 
 func (x *DeleteFact) Reset() {
 	*x = DeleteFact{}
-	mi := &file_attendance_pb_command_proto_msgTypes[28]
+	mi := &file_attendance_pb_command_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2270,7 +2371,7 @@ func (x *DeleteFact) String() string {
 func (*DeleteFact) ProtoMessage() {}
 
 func (x *DeleteFact) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[28]
+	mi := &file_attendance_pb_command_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2283,7 +2384,7 @@ func (x *DeleteFact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteFact.ProtoReflect.Descriptor instead.
 func (*DeleteFact) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{28}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *DeleteFact) GetKind() uint32 {
@@ -2325,7 +2426,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_attendance_pb_command_proto_msgTypes[29]
+	mi := &file_attendance_pb_command_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2337,7 +2438,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[29]
+	mi := &file_attendance_pb_command_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2350,7 +2451,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{29}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Line) GetPin() string {
@@ -2388,7 +2489,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_attendance_pb_command_proto_msgTypes[30]
+	mi := &file_attendance_pb_command_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2400,7 +2501,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[30]
+	mi := &file_attendance_pb_command_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2413,7 +2514,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{30}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Upload) GetLines() []*Line {
@@ -2470,7 +2571,7 @@ type DecideLines struct {
 
 func (x *DecideLines) Reset() {
 	*x = DecideLines{}
-	mi := &file_attendance_pb_command_proto_msgTypes[31]
+	mi := &file_attendance_pb_command_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2482,7 +2583,7 @@ func (x *DecideLines) String() string {
 func (*DecideLines) ProtoMessage() {}
 
 func (x *DecideLines) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[31]
+	mi := &file_attendance_pb_command_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2495,7 +2596,7 @@ func (x *DecideLines) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideLines.ProtoReflect.Descriptor instead.
 func (*DecideLines) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{31}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *DecideLines) GetMachineId() uint64 {
@@ -2538,7 +2639,7 @@ type PutItem struct {
 
 func (x *PutItem) Reset() {
 	*x = PutItem{}
-	mi := &file_attendance_pb_command_proto_msgTypes[32]
+	mi := &file_attendance_pb_command_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2550,7 +2651,7 @@ func (x *PutItem) String() string {
 func (*PutItem) ProtoMessage() {}
 
 func (x *PutItem) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[32]
+	mi := &file_attendance_pb_command_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2563,7 +2664,7 @@ func (x *PutItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutItem.ProtoReflect.Descriptor instead.
 func (*PutItem) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{32}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *PutItem) GetName() string {
@@ -2607,7 +2708,7 @@ type PutBatch struct {
 
 func (x *PutBatch) Reset() {
 	*x = PutBatch{}
-	mi := &file_attendance_pb_command_proto_msgTypes[33]
+	mi := &file_attendance_pb_command_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2619,7 +2720,7 @@ func (x *PutBatch) String() string {
 func (*PutBatch) ProtoMessage() {}
 
 func (x *PutBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[33]
+	mi := &file_attendance_pb_command_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2632,7 +2733,7 @@ func (x *PutBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBatch.ProtoReflect.Descriptor instead.
 func (*PutBatch) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{33}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *PutBatch) GetNote() []byte {
@@ -2684,7 +2785,7 @@ type PutShift struct {
 
 func (x *PutShift) Reset() {
 	*x = PutShift{}
-	mi := &file_attendance_pb_command_proto_msgTypes[34]
+	mi := &file_attendance_pb_command_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2696,7 +2797,7 @@ func (x *PutShift) String() string {
 func (*PutShift) ProtoMessage() {}
 
 func (x *PutShift) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[34]
+	mi := &file_attendance_pb_command_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2709,7 +2810,7 @@ func (x *PutShift) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutShift.ProtoReflect.Descriptor instead.
 func (*PutShift) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{34}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *PutShift) GetFirstSeq() uint64 {
@@ -2767,7 +2868,7 @@ type PutStretch struct {
 
 func (x *PutStretch) Reset() {
 	*x = PutStretch{}
-	mi := &file_attendance_pb_command_proto_msgTypes[35]
+	mi := &file_attendance_pb_command_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2779,7 +2880,7 @@ func (x *PutStretch) String() string {
 func (*PutStretch) ProtoMessage() {}
 
 func (x *PutStretch) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[35]
+	mi := &file_attendance_pb_command_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2792,7 +2893,7 @@ func (x *PutStretch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutStretch.ProtoReflect.Descriptor instead.
 func (*PutStretch) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{35}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *PutStretch) GetFirstSeq() uint64 {
@@ -2839,7 +2940,7 @@ type PutRoll struct {
 
 func (x *PutRoll) Reset() {
 	*x = PutRoll{}
-	mi := &file_attendance_pb_command_proto_msgTypes[36]
+	mi := &file_attendance_pb_command_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2851,7 +2952,7 @@ func (x *PutRoll) String() string {
 func (*PutRoll) ProtoMessage() {}
 
 func (x *PutRoll) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[36]
+	mi := &file_attendance_pb_command_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2864,7 +2965,7 @@ func (x *PutRoll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutRoll.ProtoReflect.Descriptor instead.
 func (*PutRoll) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{36}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *PutRoll) GetRoll() []byte {
@@ -2886,7 +2987,7 @@ type ReplaceSecrets struct {
 
 func (x *ReplaceSecrets) Reset() {
 	*x = ReplaceSecrets{}
-	mi := &file_attendance_pb_command_proto_msgTypes[37]
+	mi := &file_attendance_pb_command_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2898,7 +2999,7 @@ func (x *ReplaceSecrets) String() string {
 func (*ReplaceSecrets) ProtoMessage() {}
 
 func (x *ReplaceSecrets) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[37]
+	mi := &file_attendance_pb_command_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2911,7 +3012,7 @@ func (x *ReplaceSecrets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceSecrets.ProtoReflect.Descriptor instead.
 func (*ReplaceSecrets) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{37}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *ReplaceSecrets) GetGroupId() uint64 {
@@ -2955,7 +3056,7 @@ type PutPhotoPart struct {
 
 func (x *PutPhotoPart) Reset() {
 	*x = PutPhotoPart{}
-	mi := &file_attendance_pb_command_proto_msgTypes[38]
+	mi := &file_attendance_pb_command_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2967,7 +3068,7 @@ func (x *PutPhotoPart) String() string {
 func (*PutPhotoPart) ProtoMessage() {}
 
 func (x *PutPhotoPart) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[38]
+	mi := &file_attendance_pb_command_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2980,7 +3081,7 @@ func (x *PutPhotoPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutPhotoPart.ProtoReflect.Descriptor instead.
 func (*PutPhotoPart) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{38}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *PutPhotoPart) GetNoteId() uint64 {
@@ -3029,7 +3130,7 @@ type PutPhoto struct {
 
 func (x *PutPhoto) Reset() {
 	*x = PutPhoto{}
-	mi := &file_attendance_pb_command_proto_msgTypes[39]
+	mi := &file_attendance_pb_command_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3041,7 +3142,7 @@ func (x *PutPhoto) String() string {
 func (*PutPhoto) ProtoMessage() {}
 
 func (x *PutPhoto) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[39]
+	mi := &file_attendance_pb_command_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3054,7 +3155,7 @@ func (x *PutPhoto) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutPhoto.ProtoReflect.Descriptor instead.
 func (*PutPhoto) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{39}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *PutPhoto) GetNoteId() uint64 {
@@ -3082,13 +3183,14 @@ type Undo struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"` // any event of the act
 	Reason        string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	UserId        uint64                 `protobuf:"varint,3,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"` // whose personal data the reason is; since level 21
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Undo) Reset() {
 	*x = Undo{}
-	mi := &file_attendance_pb_command_proto_msgTypes[40]
+	mi := &file_attendance_pb_command_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3100,7 +3202,7 @@ func (x *Undo) String() string {
 func (*Undo) ProtoMessage() {}
 
 func (x *Undo) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[40]
+	mi := &file_attendance_pb_command_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3113,7 +3215,7 @@ func (x *Undo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Undo.ProtoReflect.Descriptor instead.
 func (*Undo) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{40}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Undo) GetSeq() uint64 {
@@ -3130,6 +3232,13 @@ func (x *Undo) GetReason() string {
 	return ""
 }
 
+func (x *Undo) GetUserId() uint64 {
+	if x != nil {
+		return x.UserId
+	}
+	return 0
+}
+
 var File_attendance_pb_command_proto protoreflect.FileDescriptor
 
 const file_attendance_pb_command_proto_rawDesc = "" +
@@ -3141,7 +3250,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"cluster_id\x18\x02 \x01(\fR\tclusterId\x12$\n" +
 	"\x0eproposed_at_ms\x18\x03 \x01(\x03R\fproposedAtMs\x12-\n" +
 	"\bcommands\x18\x04 \x03(\v2\x11.hadir.v1.CommandR\bcommands\x12\x12\n" +
-	"\x04salt\x18\x05 \x01(\fR\x04salt\"\x92\x03\n" +
+	"\x04salt\x18\x05 \x01(\fR\x04salt\"\xb9\x03\n" +
 	"\aCommand\x12\x1c\n" +
 	"\x02op\x18\x01 \x01(\x0e2\f.hadir.v1.OpR\x02op\x12%\n" +
 	"\x0eprincipal_kind\x18\x02 \x01(\rR\rprincipalKind\x12!\n" +
@@ -3157,7 +3266,16 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	" \x01(\x04R\vsenderEpoch\x12#\n" +
 	"\rsender_global\x18\v \x01(\x04R\fsenderGlobal\x12#\n" +
 	"\rsender_secret\x18\f \x01(\x04R\fsenderSecret\x12\x10\n" +
-	"\x03act\x18\r \x01(\fR\x03act\"\xa1\x06\n" +
+	"\x03act\x18\r \x01(\fR\x03act\x12%\n" +
+	"\x05basis\x18\x0e \x01(\v2\x0f.hadir.v1.BasisR\x05basis\"\xac\x01\n" +
+	"\x05Basis\x12\x10\n" +
+	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x14\n" +
+	"\x05users\x18\x02 \x03(\x04R\x05users\x12\x16\n" +
+	"\x06groups\x18\x03 \x03(\x04R\x06groups\x12\x1a\n" +
+	"\beveryone\x18\x04 \x01(\bR\beveryone\x12\x14\n" +
+	"\x05since\x18\x05 \x01(\x05R\x05since\x12\x14\n" +
+	"\x05until\x18\x06 \x01(\x05R\x05until\x12\x1b\n" +
+	"\tcheck_ins\x18\a \x01(\bR\bcheckIns\"\xa1\x06\n" +
 	"\aCheckIn\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\rR\x04type\x12!\n" +
@@ -3386,10 +3504,11 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\bPutPhoto\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\x04R\x06noteId\x12\x10\n" +
 	"\x03sum\x18\x02 \x01(\fR\x03sum\x12\x16\n" +
-	"\x06remove\x18\x03 \x01(\bR\x06remove\"0\n" +
+	"\x06remove\x18\x03 \x01(\bR\x06remove\"I\n" +
 	"\x04Undo\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x16\n" +
-	"\x06reason\x18\x02 \x01(\tR\x06reason*\xfd\x04\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x17\n" +
+	"\auser_id\x18\x03 \x01(\x04R\x06userId*\xfd\x04\n" +
 	"\x02Op\x12\x12\n" +
 	"\x0eOP_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_CHECK_IN\x10\x01\x12\x0f\n" +
@@ -3442,61 +3561,63 @@ func file_attendance_pb_command_proto_rawDescGZIP() []byte {
 }
 
 var file_attendance_pb_command_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 41)
+var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 42)
 var file_attendance_pb_command_proto_goTypes = []any{
 	(Op)(0),                  // 0: hadir.v1.Op
 	(*Entry)(nil),            // 1: hadir.v1.Entry
 	(*Command)(nil),          // 2: hadir.v1.Command
-	(*CheckIn)(nil),          // 3: hadir.v1.CheckIn
-	(*PutUser)(nil),          // 4: hadir.v1.PutUser
-	(*DeactivateUser)(nil),   // 5: hadir.v1.DeactivateUser
-	(*SetPassword)(nil),      // 6: hadir.v1.SetPassword
-	(*PutGroup)(nil),         // 7: hadir.v1.PutGroup
-	(*DeleteGroup)(nil),      // 8: hadir.v1.DeleteGroup
-	(*SetParams)(nil),        // 9: hadir.v1.SetParams
-	(*SetClock)(nil),         // 10: hadir.v1.SetClock
-	(*SetLevel)(nil),         // 11: hadir.v1.SetLevel
-	(*RotateSecret)(nil),     // 12: hadir.v1.RotateSecret
-	(*BumpSessionEpoch)(nil), // 13: hadir.v1.BumpSessionEpoch
-	(*ExportMark)(nil),       // 14: hadir.v1.ExportMark
-	(*Resolve)(nil),          // 15: hadir.v1.Resolve
-	(*Prune)(nil),            // 16: hadir.v1.Prune
-	(*Verify)(nil),           // 17: hadir.v1.Verify
-	(*PutToken)(nil),         // 18: hadir.v1.PutToken
-	(*RevokeToken)(nil),      // 19: hadir.v1.RevokeToken
-	(*Audit)(nil),            // 20: hadir.v1.Audit
-	(*Join)(nil),             // 21: hadir.v1.Join
-	(*Promote)(nil),          // 22: hadir.v1.Promote
-	(*UndoPromotion)(nil),    // 23: hadir.v1.UndoPromotion
-	(*BeginDay)(nil),         // 24: hadir.v1.BeginDay
-	(*Session)(nil),          // 25: hadir.v1.Session
-	(*EraseUser)(nil),        // 26: hadir.v1.EraseUser
-	(*RemoveUser)(nil),       // 27: hadir.v1.RemoveUser
-	(*PutFact)(nil),          // 28: hadir.v1.PutFact
-	(*DeleteFact)(nil),       // 29: hadir.v1.DeleteFact
-	(*Line)(nil),             // 30: hadir.v1.Line
-	(*Upload)(nil),           // 31: hadir.v1.Upload
-	(*DecideLines)(nil),      // 32: hadir.v1.DecideLines
-	(*PutItem)(nil),          // 33: hadir.v1.PutItem
-	(*PutBatch)(nil),         // 34: hadir.v1.PutBatch
-	(*PutShift)(nil),         // 35: hadir.v1.PutShift
-	(*PutStretch)(nil),       // 36: hadir.v1.PutStretch
-	(*PutRoll)(nil),          // 37: hadir.v1.PutRoll
-	(*ReplaceSecrets)(nil),   // 38: hadir.v1.ReplaceSecrets
-	(*PutPhotoPart)(nil),     // 39: hadir.v1.PutPhotoPart
-	(*PutPhoto)(nil),         // 40: hadir.v1.PutPhoto
-	(*Undo)(nil),             // 41: hadir.v1.Undo
+	(*Basis)(nil),            // 3: hadir.v1.Basis
+	(*CheckIn)(nil),          // 4: hadir.v1.CheckIn
+	(*PutUser)(nil),          // 5: hadir.v1.PutUser
+	(*DeactivateUser)(nil),   // 6: hadir.v1.DeactivateUser
+	(*SetPassword)(nil),      // 7: hadir.v1.SetPassword
+	(*PutGroup)(nil),         // 8: hadir.v1.PutGroup
+	(*DeleteGroup)(nil),      // 9: hadir.v1.DeleteGroup
+	(*SetParams)(nil),        // 10: hadir.v1.SetParams
+	(*SetClock)(nil),         // 11: hadir.v1.SetClock
+	(*SetLevel)(nil),         // 12: hadir.v1.SetLevel
+	(*RotateSecret)(nil),     // 13: hadir.v1.RotateSecret
+	(*BumpSessionEpoch)(nil), // 14: hadir.v1.BumpSessionEpoch
+	(*ExportMark)(nil),       // 15: hadir.v1.ExportMark
+	(*Resolve)(nil),          // 16: hadir.v1.Resolve
+	(*Prune)(nil),            // 17: hadir.v1.Prune
+	(*Verify)(nil),           // 18: hadir.v1.Verify
+	(*PutToken)(nil),         // 19: hadir.v1.PutToken
+	(*RevokeToken)(nil),      // 20: hadir.v1.RevokeToken
+	(*Audit)(nil),            // 21: hadir.v1.Audit
+	(*Join)(nil),             // 22: hadir.v1.Join
+	(*Promote)(nil),          // 23: hadir.v1.Promote
+	(*UndoPromotion)(nil),    // 24: hadir.v1.UndoPromotion
+	(*BeginDay)(nil),         // 25: hadir.v1.BeginDay
+	(*Session)(nil),          // 26: hadir.v1.Session
+	(*EraseUser)(nil),        // 27: hadir.v1.EraseUser
+	(*RemoveUser)(nil),       // 28: hadir.v1.RemoveUser
+	(*PutFact)(nil),          // 29: hadir.v1.PutFact
+	(*DeleteFact)(nil),       // 30: hadir.v1.DeleteFact
+	(*Line)(nil),             // 31: hadir.v1.Line
+	(*Upload)(nil),           // 32: hadir.v1.Upload
+	(*DecideLines)(nil),      // 33: hadir.v1.DecideLines
+	(*PutItem)(nil),          // 34: hadir.v1.PutItem
+	(*PutBatch)(nil),         // 35: hadir.v1.PutBatch
+	(*PutShift)(nil),         // 36: hadir.v1.PutShift
+	(*PutStretch)(nil),       // 37: hadir.v1.PutStretch
+	(*PutRoll)(nil),          // 38: hadir.v1.PutRoll
+	(*ReplaceSecrets)(nil),   // 39: hadir.v1.ReplaceSecrets
+	(*PutPhotoPart)(nil),     // 40: hadir.v1.PutPhotoPart
+	(*PutPhoto)(nil),         // 41: hadir.v1.PutPhoto
+	(*Undo)(nil),             // 42: hadir.v1.Undo
 }
 var file_attendance_pb_command_proto_depIdxs = []int32{
 	2,  // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
 	0,  // 1: hadir.v1.Command.op:type_name -> hadir.v1.Op
-	30, // 2: hadir.v1.Upload.lines:type_name -> hadir.v1.Line
-	30, // 3: hadir.v1.DecideLines.lines:type_name -> hadir.v1.Line
-	4,  // [4:4] is the sub-list for method output_type
-	4,  // [4:4] is the sub-list for method input_type
-	4,  // [4:4] is the sub-list for extension type_name
-	4,  // [4:4] is the sub-list for extension extendee
-	0,  // [0:4] is the sub-list for field type_name
+	3,  // 2: hadir.v1.Command.basis:type_name -> hadir.v1.Basis
+	31, // 3: hadir.v1.Upload.lines:type_name -> hadir.v1.Line
+	31, // 4: hadir.v1.DecideLines.lines:type_name -> hadir.v1.Line
+	5,  // [5:5] is the sub-list for method output_type
+	5,  // [5:5] is the sub-list for method input_type
+	5,  // [5:5] is the sub-list for extension type_name
+	5,  // [5:5] is the sub-list for extension extendee
+	0,  // [0:5] is the sub-list for field type_name
 }
 
 func init() { file_attendance_pb_command_proto_init() }
@@ -3504,14 +3625,14 @@ func file_attendance_pb_command_proto_init() {
 	if File_attendance_pb_command_proto != nil {
 		return
 	}
-	file_attendance_pb_command_proto_msgTypes[3].OneofWrappers = []any{}
+	file_attendance_pb_command_proto_msgTypes[4].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_attendance_pb_command_proto_rawDesc), len(file_attendance_pb_command_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   41,
+			NumMessages:   42,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

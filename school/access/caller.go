@@ -368,12 +368,14 @@ func (n *Cluster) Submit(ctx context.Context, command attendance.Command) (clust
 
 // propose submits a change and waits for the decision. A refusal is a result, except that it is an error if the
 // caller's sign-in, token or role has been revoked.
-func (c *Caller) propose(ctx context.Context, key string, body attendance.Body) (cluster.Result, error) {
+func (c *Caller) propose(
+	ctx context.Context, key string, body attendance.Body, basis *attendance.Basis,
+) (cluster.Result, error) {
 	command, err := c.Command(key, body)
 	if err != nil {
 		return cluster.Result{}, err
 	}
-	command.Sender = c.senderOf(body)
+	command.Sender, command.Basis = c.senderOf(body), basis
 	return c.decide(ctx, command)
 }
 
@@ -411,7 +413,7 @@ func Uncertain(err error) error {
 // Propose submits a command under the request's idempotency key, or without one, and waits
 // for the decision, which may be a refusal.
 func (c *Caller) Propose(ctx context.Context, key string, body attendance.Body) (cluster.Result, error) {
-	result, err := c.propose(ctx, key, body)
+	result, err := c.propose(ctx, key, body, nil)
 	if err == nil {
 		c.Decided(key, result)
 	}
@@ -467,7 +469,7 @@ func (c *Caller) Step(ctx context.Context, body attendance.Body) (cluster.Result
 
 // StepUnder proposes a part of a larger change under a given key. Its results are those of [Caller.Step].
 func (c *Caller) StepUnder(ctx context.Context, key string, body attendance.Body) (cluster.Result, error) {
-	result, err := c.propose(ctx, key, body)
+	result, err := c.propose(ctx, key, body, nil)
 	if err == nil {
 		err = Refusal(result.Outcome)
 	}

@@ -120,10 +120,16 @@ func (s *School) Status() cluster.Status {
 // Principals implements access.Node.
 func (s *School) Principals() *store.Principals { return s.State.Principals() }
 
+// Meanwhile makes other run just before the next proposal, that is, between a use case's check and its decision.
+func (s *School) Meanwhile(other func()) { s.meanwhile.Store(&other) }
+
 // Propose implements access.Node. Like a real node, it gives a check-in the time at which it was received.
 func (s *School) Propose(ctx context.Context, req cluster.Request) (cluster.Result, error) {
 	if err := ctx.Err(); err != nil {
 		return cluster.Result{}, err
+	}
+	if other := s.meanwhile.Swap(nil); other != nil {
+		(*other)()
 	}
 	if checkIn, ok := req.Command.Body.(attendance.CheckIn); ok && !checkIn.WallClock {
 		checkIn.Age = attendance.Millis(max(0, s.Clock.Now().Sub(req.ReceivedAt)) / time.Millisecond)

@@ -53,9 +53,10 @@ type School struct {
 	// Cluster is how callers reach the school. A test may replace its Node or Incomplete.
 	Cluster access.Cluster
 
-	secret   []byte        // signs the tokens of sign-ins
-	commands atomic.Uint64 // counts the commands, for unique idempotency keys
-	applied  atomic.Uint64 // the index of the last applied log entry
+	secret    []byte                 // signs the tokens of sign-ins
+	commands  atomic.Uint64          // counts the commands, for unique idempotency keys
+	applied   atomic.Uint64          // the index of the last applied log entry
+	meanwhile atomic.Pointer[func()] // see Meanwhile
 
 	mu      sync.Mutex
 	machine *fsm.Machine

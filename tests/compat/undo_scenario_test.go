@@ -30,5 +30,14 @@ func (w *writer) undos() {
 	class := imported(attendance.PutGroup{Name: "Tahun lalu", Kind: attendance.Class}).ID
 	imported(attendance.Join{GroupID: class, Users: []uint64{pupil, added.ID}, DayRange: today.Onwards()})
 	w.mustDo(admin, "", attendance.Undo{Seq: added.Seq})
+
+	// The first basis lacks the changes of the pupil, and the second is current.
+	basis := attendance.Basis{Seq: first.Seq, Users: []uint64{pupil}, Days: today.Only()}
+	checked := attendance.Command{
+		Principal: admin, Key: "checked", Node: "n1", Basis: &basis, Body: attendance.Undo{Seq: first.Seq, UserID: pupil},
+	}
+	w.expect(checked.Body, w.entry(checked)[0], attendance.RejectedStatus, attendance.FactChanged)
+	basis.Seq = w.meta().Seq
+	w.expect(checked.Body, w.entry(checked)[0], attendance.DoneStatus, attendance.NoReason)
 	w.mustReject(admin, "", attendance.Undo{Seq: first.Seq - 1}, attendance.UnknownSeq)
 }
