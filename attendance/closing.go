@@ -76,8 +76,8 @@ type Closing struct {
 	// Imprint is nil in a revision of 0.8.0 or earlier, and in a revision that was stored during the upgrade from that
 	// release. Such a revision prints the present letterhead, signers and names of people.
 	Imprint *Imprint
-	// Cause is the seq of the event that stored the note or correction behind the revision, or 0. That event contains
-	// the typed reason, which is personal data. A Cause requires an Imprint.
+	// Cause is the seq of the event that stored the note, correction or undo behind the revision, or 0. That event
+	// contains the typed reason, which is personal data. A Cause requires an Imprint.
 	Cause uint64
 }
 
@@ -99,6 +99,15 @@ func (x Closing) NamedGroups() []uint64 { return []uint64{x.GroupID} }
 
 // Group implements GroupContent.
 func (x Closing) Group() uint64 { return x.GroupID }
+
+// OwnReason returns the reason that was typed for closing the month again. A revision with a Cause has none: its Reason
+// may be a copy that 0.9.0 has made, and that an erasure cannot reach.
+func (x Closing) OwnReason() string {
+	if x.Cause != 0 {
+		return ""
+	}
+	return x.Reason
+}
 
 // Line returns the line of a user.
 func (x Closing) Line(user uint64) (l Line, ok bool) {
@@ -215,7 +224,7 @@ func (x Closing) canonLayout5(c codec) Content {
 	return x
 }
 
-// chosen returns the closing without the fields that an upgrading cluster drops.
+// chosen returns the closing without the fields that its hashes omit.
 func (x Closing) chosen() Content {
 	x.Imprint, x.Cause = nil, 0
 	return x

@@ -274,6 +274,19 @@ func (t *Tx) EndUndoStep(act Act, step UndoStep) error {
 	return nil
 }
 
+// UndoReason returns the newest reason among the steps of an undo, up to last. The rest of an interrupted undo has no
+// reason if only the earlier steps have changed a closed month.
+func (r *ReadTx) UndoReason(last attendance.UndoStep) (string, error) {
+	for last.Reason == "" && last.Previous >= r.meta.FirstSeq {
+		e, err := r.Event(last.Previous)
+		if err != nil {
+			return "", err
+		}
+		last, _ = e.Detail.(attendance.UndoStep)
+	}
+	return last.Reason, nil
+}
+
 // dropFromActs deletes the rows that belong to an expired event. An act cannot be undone without its first decision.
 func (t *Tx) dropFromActs(e attendance.Event) error {
 	k := keySeq(e.Seq)

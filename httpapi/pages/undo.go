@@ -166,6 +166,13 @@ func undoAct(r *page.Request, in *page.Form, d *UndoPage) (page.Next, error) {
 
 // concludeUndo returns to the page that has offered the undo. If that is unknown, it shows the undone act.
 func concludeUndo(r *page.Request, in *page.Form, _ *UndoPage, o bulk.Outcome) (page.Next, error) {
+	done := "undone"
+	if o.Undone.Reverted() < len(o.Undone.Changes) {
+		done = "undone_partly"
+	}
+	if o.Undone.ID != 0 && !o.Undone.IsUndone() {
+		done = "not_undone"
+	}
 	back, err := url.Parse(cmp.Or(r.Site.ReturnURL(in.Get("return")), paths.Undo))
 	if err != nil {
 		return nil, err
@@ -174,5 +181,5 @@ func concludeUndo(r *page.Request, in *page.Form, _ *UndoPage, o bulk.Outcome) (
 	for name := range back.Query() {
 		params = append(params, name, back.Query().Get(name))
 	}
-	return page.Done(back.Path, "undone", params...), o.Err
+	return page.Done(back.Path, done, params...), o.Err
 }

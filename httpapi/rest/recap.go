@@ -139,7 +139,8 @@ func jsonTotals(t attendance.Totals) totalsJSON {
 func jsonClosings(all []attendance.Closing) []closingJSON {
 	out := make([]closingJSON, len(all))
 	for i, x := range all {
-		out[i] = closingJSON{x.GroupID, x.Month.Time().Format(attendance.MonthLayout), x.Revision, x.Fingerprint(), web.Time(x.At), x.Reason}
+		month := x.Month.Time().Format(attendance.MonthLayout)
+		out[i] = closingJSON{x.GroupID, month, x.Revision, x.Fingerprint(), web.Time(x.At), x.OwnReason()}
 	}
 	return out
 }

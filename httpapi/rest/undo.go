@@ -127,9 +127,7 @@ func (a *API) postUndo(r *auth.Request) error {
 		return outcome.Err
 	}
 	if id == "" {
-		out := jsonUndo(p)
-		out.Undone = out.Undone || p.Reverted() > 0
-		return r.SendJSON(http.StatusOK, out)
+		return r.SendJSON(http.StatusOK, jsonUndo(outcome.Undone))
 	}
 
 	job, err := a.Jobs.Find(r.Context(), id)

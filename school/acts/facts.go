@@ -76,7 +76,7 @@ func (w *writer) fact(c command, f attendance.Fact) (l Line) {
 		}
 	case attendance.Closing:
 		values, l.Group = []phrase{w.group(x.GroupID), plain(w.lang.Month(x.Month.Time()))}, x.GroupID
-		l.add(w.lang.Text("log.revision", x.Revision), quoted(x.Reason))
+		l.add(w.lang.Text("log.revision", x.Revision), quoted(x.OwnReason()))
 	case attendance.RollCall:
 		values, l.Group = []phrase{w.group(x.GroupID)}, x.GroupID
 		l.add(w.otherDay(c.Event, x.Day))

@@ -64,6 +64,9 @@ type Outcome struct {
 	Kind Kind
 	Err  error `json:"-"`
 
+	// Undone is the plan that an UndoAct has carried out within a request. It is zero after a job.
+	Undone undo.Plan `json:"-"`
+
 	Act        uint64 // the seq that an UndoAct has named
 	SomeStayed bool   // a promotion has left out pupils who move up on another day; also valid with Err
 
@@ -92,7 +95,8 @@ func (t Task) run(ctx context.Context, c *access.Caller, random io.Reader) (o Ou
 	case CloseMonth:
 		o = t.Closing.run(ctx, c)
 	case UndoAct:
-		o = Outcome{Err: undo.Run(ctx, c, t.Key, t.Undo), Act: t.Undo.Seq}
+		o.Act = t.Undo.Seq
+		o.Undone, o.Err = undo.Run(ctx, c, t.Key, t.Undo)
 	default:
 		o.Err = fmt.Errorf("%w: unknown kind of task %q", jobs.ErrPermanent, t.Kind)
 	}

@@ -158,10 +158,11 @@ func decideWith(
 ) (attendance.Fact, error) {
 	var result cluster.Result
 	var completed attendance.Body
+	var basis *attendance.Basis
 	var user uint64
 	var closed []recap.Selection
 	put, _ := b.(attendance.PutFact)
-	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+	check := func(s *access.Scope) (err error) {
 		s.MarkChecked() // callers may see their own earlier decision
 		// Only an administrator may change closed months. They are also found for a retry, whose revisions may be
 		// missing.
@@ -176,13 +177,18 @@ func decideWith(
 		if err := checkChange(s, old.Content, put.Content); err != nil {
 			return err
 		}
+		basis = basisOf(s, old.Content, put.Content)
 		completed, err = finish(s)
 		return err
-	})
-	// A retry already has its decision, and proposes nothing.
-	if err == nil && !result.Outcome.Replayed {
-		result, err = c.Change(ctx, key, completed)
 	}
+	err := c.RetryStale(ctx, func() error {
+		_, err := c.Read(ctx, access.Strong, check)
+		if err != nil || result.Outcome.Replayed { // A retry already has its decision, and proposes nothing.
+			return err
+		}
+		result, err = c.ChangeIf(ctx, key, completed, basis)
+		return err
+	})
 	if err != nil {
 		return attendance.Fact{}, problem.NotDone(key, err)
 	}
@@ -191,6 +197,24 @@ func decideWith(
 		return attendance.Fact{}, err
 	}
 	return access.DetailOf[attendance.Fact](ctx, c, key, result)
+}
+
+// basisOf returns the basis of the check of a note or a correction, so that its month cannot be closed in between.
+// Either version may be nil. It returns nil for any other kind of fact.
+func basisOf(s *access.Scope, old, changed attendance.Content) *attendance.Basis {
+	var days attendance.DaySet
+	var users []uint64
+	for _, c := range []attendance.Content{old, changed} {
+		switch c.(type) {
+		case attendance.Note, attendance.Correction:
+			days, users = days.With(c.Days()), append(users, c.Subject())
+		}
+	}
+	if len(days) == 0 {
+		return nil
+	}
+	// A night session belongs to the day before.
+	return new(s.Basis(attendance.DayRange{Since: days[0].Since - 1, Until: days[len(days)-1].Until}, users...))
 }
 
 // Answered returns the outcome of an earlier request with the same idempotency key, or zero if the key is unused. If

@@ -14,7 +14,8 @@
 //
 //   - The caller needs permission for both the old and the new version of a fact. For example, moving a note from
 //     Monday to Tuesday requires permission for both days.
-//   - A command carries the version that was checked, and is rejected if the fact has changed since.
+//   - A command carries the version that was checked, and is rejected if the fact has changed since. A note,
+//     a correction or a roll call is checked again if its month is closed between the check and the decision.
 //   - A retry returns the original decision, and proposes only the revisions of closed months that are still missing.
 //   - A note or correction in a closed month requires an administrator and a reason.
 //   - Each open day of a leave request is listed for a person who may decide it; see progress.go.

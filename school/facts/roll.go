@@ -46,6 +46,7 @@ func attemptRoll(
 	derive func(*access.Scope) (attendance.PutRoll, error),
 ) (attendance.Fact, error) {
 	var roll attendance.PutRoll
+	var basis attendance.Basis
 	var result cluster.Result
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		s.MarkChecked() // Callers may see their own earlier decision.
@@ -58,6 +59,7 @@ func attemptRoll(
 			return err
 		}
 		roll.Request, roll.Seq = request, s.Meta().Seq
+		basis = s.Basis(roll.Call.Days(), roll.People()...).With(nil, roll.Call.NamedGroups())
 		return checkRoll(s, roll)
 	})
 	if err != nil {
@@ -65,7 +67,7 @@ func attemptRoll(
 	}
 
 	if !result.Outcome.Replayed {
-		if result, err = c.Change(ctx, key, roll); err != nil {
+		if result, err = c.ChangeIf(ctx, key, roll, &basis); err != nil {
 			return attendance.Fact{}, err
 		}
 	}

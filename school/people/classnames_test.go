@@ -1,6 +1,7 @@
 package people_test
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -29,5 +30,39 @@ func TestClassThatSharesItsNameStaysUsableAndCanBeRenamed(t *testing.T) {
 		if (err == nil) != step.isAllowed {
 			t.Errorf("%s: the error is %v", step.key, err)
 		}
+	}
+}
+
+func TestOnlyOneOfTwoSimultaneousClassesGetsAName(t *testing.T) {
+	for _, isRename := range []bool{false, true} {
+		s := schooltest.New(t)
+		admin, class := s.AddUser("Admin", attendance.Admin), s.AddGroup("7B", attendance.Class, nil)
+		caller := s.Caller(admin)
+		s.Must(caller.Need(t.Context(), admin))
+
+		s.Meanwhile(func() { s.AddGroup("VII A", attendance.Class, nil) })
+		change := people.GroupChange{Name: "7A", Kind: attendance.Class}
+		var err error
+		if isRename {
+			_, err = people.ChangeGroup(t.Context(), caller, "key", class, change)
+		} else {
+			_, err = people.CreateGroup(t.Context(), caller, "key", change)
+		}
+		if !errors.As(err, new(people.ClassExistsError)) {
+			t.Errorf("rename: %t: the error is %v", isRename, err)
+		}
+	}
+}
+
+func TestClassIsCreatedAfterAClassWithAnotherName(t *testing.T) {
+	s := schooltest.New(t)
+	admin := s.AddUser("Admin", attendance.Admin)
+	caller := s.Caller(admin)
+	s.Must(caller.Need(t.Context(), admin))
+
+	s.Meanwhile(func() { s.AddGroup("7B", attendance.Class, nil) })
+	created, err := people.CreateGroup(t.Context(), caller, "key", people.GroupChange{Name: "7A", Kind: attendance.Class})
+	if err != nil || created.ID != 2 || caller.Trace().Replayed {
+		t.Errorf("got %+v, %v, and the trace %+v", created, err, caller.Trace())
 	}
 }

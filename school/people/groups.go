@@ -244,7 +244,17 @@ func split(b attendance.PutGroup) (parts []attendance.PutGroup) {
 
 // CreateGroup creates a group with its people.
 func CreateGroup(ctx context.Context, c *access.Caller, key string, change GroupChange) (will Group, err error) {
+	err = c.RetryStale(ctx, func() (err error) {
+		will, err = createGroup(ctx, c, key, change)
+		return err
+	})
+	return will, err
+}
+
+// createGroup is one attempt of [CreateGroup].
+func createGroup(ctx context.Context, c *access.Caller, key string, change GroupChange) (will Group, err error) {
 	var b attendance.PutGroup
+	var basis *attendance.Basis
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		if b, will, err = change.plan(unchecked.Tx(s), attendance.Group{}); err != nil {
 			return err
@@ -255,12 +265,13 @@ func CreateGroup(ctx context.Context, c *access.Caller, key string, change Group
 				return err
 			}
 		}
-		return checkClassName(unchecked.Tx(s), attendance.Group{}, will.Group)
+		basis, err = CheckClassName(s, attendance.Group{}, will.Group)
+		return err
 	}); err != nil {
 		return will, problem.NotDone(key, err)
 	}
 	if len(split(b)) == 1 {
-		result, err := c.Change(ctx, key, b)
+		result, err := c.ChangeIf(ctx, key, b, basis)
 		if err != nil {
 			return will, err
 		}
@@ -269,7 +280,7 @@ func CreateGroup(ctx context.Context, c *access.Caller, key string, change Group
 	}
 	// The group is created empty, under a key derived from the request's, so that the same
 	// request sent again continues with the same group.
-	result, err := c.Change(ctx, key+".group", attendance.PutGroup{Name: b.Name, Kind: b.Kind})
+	result, err := c.ChangeIf(ctx, key+".group", attendance.PutGroup{Name: b.Name, Kind: b.Kind}, basis)
 	if err != nil {
 		return will, problem.NotDone(key, err)
 	}
@@ -280,8 +291,22 @@ func CreateGroup(ctx context.Context, c *access.Caller, key string, change Group
 }
 
 // ChangeGroup changes a group and returns the group after the change.
-func ChangeGroup(ctx context.Context, c *access.Caller, key string, id uint64, change GroupChange) (will Group, err error) {
+func ChangeGroup(
+	ctx context.Context, c *access.Caller, key string, id uint64, change GroupChange,
+) (will Group, err error) {
+	err = c.RetryStale(ctx, func() (err error) {
+		will, err = changeGroup(ctx, c, key, id, change)
+		return err
+	})
+	return will, err
+}
+
+// changeGroup is one attempt of [ChangeGroup].
+func changeGroup(
+	ctx context.Context, c *access.Caller, key string, id uint64, change GroupChange,
+) (will Group, err error) {
 	var b attendance.PutGroup
+	var basis *attendance.Basis
 	replayed := false
 	// Plan the change, unless a command with this key was decided already. That is a retry if it fits the request.
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
@@ -297,7 +322,8 @@ func ChangeGroup(ctx context.Context, c *access.Caller, key string, id uint64, c
 			if b, will, err = change.plan(unchecked.Tx(s), g); err != nil {
 				return err
 			}
-			return checkClassName(unchecked.Tx(s), g, will.Group)
+			basis, err = CheckClassName(s, g, will.Group)
+			return err
 		case before.Group.ID != id || !change.allows(before):
 			return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.KeyReused})
 		}
@@ -313,12 +339,15 @@ func ChangeGroup(ctx context.Context, c *access.Caller, key string, id uint64, c
 		c.Replayed(key)
 		return will, nil
 	}
-	// Propose the parts. Only the last part uses the request's key.
+	// Propose the parts. Only the first part can change the name, and only the last part uses the request's key.
 	parts := split(b)
-	if err := steps(ctx, c, key, parts[:len(parts)-1]); err != nil {
-		return will, err
+	if len(parts) > 1 {
+		if err := steps(ctx, c, key, parts[:len(parts)-1], basis); err != nil {
+			return will, err
+		}
+		basis = nil
 	}
-	result, err := c.Change(ctx, key, parts[len(parts)-1])
+	result, err := c.ChangeIf(ctx, key, parts[len(parts)-1], basis)
 	if err != nil {
 		if len(parts) > 1 {
 			err = partly(key, err)
@@ -351,14 +380,17 @@ func (c GroupChange) allows(d attendance.GroupChange) bool {
 }
 
 // steps proposes, in order, the parts of a change that precede its last command. key appears only in errors.
-func steps(ctx context.Context, c *access.Caller, key string, parts []attendance.PutGroup) error {
+func steps(
+	ctx context.Context, c *access.Caller, key string, parts []attendance.PutGroup, basis *attendance.Basis,
+) error {
 	for i, part := range parts {
-		if _, err := c.Step(ctx, part); err != nil {
+		if _, err := c.StepIf(ctx, part, basis); err != nil {
 			if i > 0 {
 				return partly(key, err)
 			}
 			return problem.NotDone(key, err)
 		}
+		basis = nil
 	}
 	return nil
 }
@@ -427,7 +459,7 @@ func DeleteGroup(ctx context.Context, c *access.Caller, key string, id uint64) e
 	if err != nil {
 		return problem.NotDone(key, err)
 	}
-	if err := steps(ctx, c, key, empty); err != nil {
+	if err := steps(ctx, c, key, empty, nil); err != nil {
 		return err
 	}
 	_, err = c.Change(ctx, key, attendance.DeleteGroup{GroupID: id})

@@ -120,6 +120,9 @@ func checkRevert(s *access.Scope, act Act, x store.Revert) error {
 	if x.IsRulingAbout(s.Viewer.ID) {
 		return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.OwnCase})
 	}
+	if !s.IsInPerson() && x.ChangesAdmin() {
+		return access.ErrNeedsSignIn
+	}
 	if s.Viewer.Role == attendance.Admin || act.Kind == attendance.CardLinkAct { // Find has checked the whole link.
 		return nil
 	}

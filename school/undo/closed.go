@@ -8,7 +8,6 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
-	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/reports/recap"
@@ -148,15 +147,18 @@ func readRevisions(s *access.Scope, last uint64) (recap.Cause, []recap.Selection
 	if err != nil {
 		return recap.Cause{}, nil, err
 	}
+	reason, err := unchecked.Tx(s).UndoReason(step)
+	if err != nil || reason == "" {
+		return recap.Cause{}, nil, err
+	}
 	r, err := readSteps(s, act, last)
-	if err != nil || r.Reason == "" {
+	if err != nil {
 		return recap.Cause{}, nil, err
 	}
 	return r.Cause, r.list(), nil
 }
 
-// readSteps returns what the steps of an act's undo have changed up to the decision last, with their newest reason. The
-// rest of an interrupted undo has no reason if only the earlier steps have changed a closed month.
+// readSteps returns what the steps of an act's undo have changed up to the decision last.
 func readSteps(s *access.Scope, act store.Act, last uint64) (revisions, error) {
 	r := revisions{closedMonths: newClosedMonths(s), Cause: recap.Cause{Seq: last, IsUndo: true}}
 	r.Unsigned = make(map[uint64]attendance.DaySet)
@@ -173,9 +175,8 @@ func readSteps(s *access.Scope, act store.Act, last uint64) (revisions, error) {
 				return revisions{}, err
 			}
 		}
-		r.Reason, last = cmp.Or(r.Reason, step.Reason), step.Previous
+		last = step.Previous
 	}
-	r.Reason = input.Shorten(r.Reason, attendance.MaxName-len("…")) // A revision has less room.
 	r.Users = attendance.Union(r.Users, nil)
 	return r, nil
 }

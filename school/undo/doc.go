@@ -8,6 +8,8 @@
 // # Invariants
 //
 //   - The caller needs the permission to make each change that is reverted. It does not matter who made the act.
+//   - Each step carries out the plan that was checked. If another change comes first, the step is checked again.
+//   - The preview finds every refusal, so an undo is refused after its first step only because of such a change.
 //   - A [Plan] names only people whom the caller may see, and contains no reasons or other texts.
 //   - A change in a closed month requires an administrator and a reason.
 //   - [Run] can be repeated. It continues after the last step, and stores the revisions that are still missing.

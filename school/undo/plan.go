@@ -82,7 +82,11 @@ func plan(s *access.Scope, act Act) (Plan, error) {
 	if err != nil {
 		return Plan{}, err
 	}
+	return checkReverts(s, act, reverts)
+}
 
+// checkReverts returns the plan that consists of some reverts of an act, or a problem unless the caller may make them.
+func checkReverts(s *access.Scope, act Act, reverts []store.Revert) (Plan, error) {
 	p, closed := Plan{Act: act}, newClosedMonths(s)
 	since, _ := s.Params().Zone.Day(act.At)
 	for _, x := range reverts {

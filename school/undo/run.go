@@ -9,7 +9,6 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
@@ -52,84 +51,29 @@ func (p Plan) Check(r Request) error {
 	return attendance.CheckText("reason", r.Reason, attendance.MaxText)
 }
 
-// Run undoes an act, and revises the closed months that this changes. key is the request's idempotency key. Run reports
-// to [access.Caller.Progress].
+// Run undoes an act, and revises the closed months that this changes. It returns the plan that it has carried out,
+// which differs from an earlier preview if another change has come first. key is the request's idempotency key. Run
+// reports to [access.Caller.Progress].
 //
 // After an error, a part of the act may be undone. Repeating the call then does the rest, under any key.
-func Run(ctx context.Context, c *access.Caller, key string, r Request) error {
-	p, err := Prepare(ctx, c, r.Seq)
-	if err != nil {
-		return problem.NotDone(key, err)
+func Run(ctx context.Context, c *access.Caller, key string, r Request) (Plan, error) {
+	u := undoing{c: c, key: key, request: r}
+	if err := u.run(ctx); err != nil {
+		return Plan{}, problem.NotDone(key, err)
 	}
-	if err := p.Check(r); err != nil {
-		return problem.NotDone(key, err)
-	}
-	last := p.Undone
-	if p.IsUndone() {
-		err = noteRetry(ctx, c, key, attendance.Undo{Seq: p.ID, Reason: r.Reason})
-	} else {
-		last, err = revert(ctx, c, key, p, r.Reason)
-	}
-	if err != nil {
-		return problem.NotDone(key, err)
-	}
-
-	if err := revise(ctx, c, last); err != nil {
+	if err := revise(ctx, c, u.last); err != nil {
 		const detail = "The act is undone. Send the request again to store the revisions of its closed months."
-		return problem.NotDone(key, problem.New(problem.CodePartlyDone, detail).Because(err))
+		return Plan{}, problem.NotDone(key, problem.New(problem.CodePartlyDone, detail).Because(err))
 	}
-	return nil
+	return u.done, nil
 }
 
-// noteRetry records that the request is a retry, if its idempotency key has undone the act.
-func noteRetry(ctx context.Context, c *access.Caller, key string, body attendance.Undo) error {
-	_, err := c.Read(ctx, cluster.Read{MinIndex: c.Trace().Index}, func(s *access.Scope) error {
-		_, err := facts.Answered(s, c, key, body)
-		return err
-	})
-	return err
-}
-
-// revert proposes the steps of an undo, and returns the seq of the last one. The first step has the idempotency key.
-func revert(ctx context.Context, c *access.Caller, key string, p Plan, reason string) (last uint64, _ error) {
-	body := attendance.Undo{Seq: p.ID, Reason: reason}
-	result, err := c.Change(ctx, key, body)
-	if err != nil {
-		return 0, err
-	}
-
-	done := 0
-	for {
-		step, err := access.DetailOf[attendance.UndoStep](ctx, c, key, result)
-		if err != nil {
-			return 0, err
-		}
-		if step.IsLast {
-			return result.Outcome.Seq, nil
-		}
-		done += int(step.Reverted + step.Stayed)
-		if c.Progress != nil {
-			c.Progress(min(done, len(p.Changes)), len(p.Changes))
-		}
-
-		result, err = c.Step(ctx, body)
-		if err != nil {
-			return 0, partlyUndone(err)
-		}
-	}
-}
-
-// partlyUndone returns the problem for an error that follows a successful step. A refusal is returned unchanged.
-func partlyUndone(err error) error {
-	if problem.Of(err).IsRefusal() {
-		return err
-	}
-	const detail = "A part is undone. Send the request again to undo the rest."
-	return problem.New(problem.CodePartlyDone, detail).Because(err)
-}
-
-// revise stores the revisions that the undo with the last step last needs, and that are not stored yet.
+// revise stores the revisions that the undo with the last step last needs, and that are not stored yet. last is 0 if
+// the undo has no step.
 func revise(ctx context.Context, c *access.Caller, last uint64) error {
+	if last == 0 {
+		return nil
+	}
 	var cause recap.Cause
 	var months []recap.Selection
 	_, err := c.Read(ctx, cluster.Read{MinIndex: c.Trace().Index}, func(s *access.Scope) (err error) {
@@ -152,7 +96,8 @@ func DeleteRollCall(ctx context.Context, c *access.Caller, key string, id uint64
 	if err != nil {
 		return problem.NotDone(key, err)
 	}
-	return Run(ctx, c, key, r)
+	_, err = Run(ctx, c, key, r)
+	return err
 }
 
 // findRollCall returns the seq of a save of a roll call. For a retry, the roll call is gone, and the decision under the

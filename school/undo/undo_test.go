@@ -71,6 +71,11 @@ func (s school) read(user, seq uint64) (undo.Plan, error) {
 }
 
 func (s school) run(user, seq uint64, reason string) error {
+	_, err := s.carryOut(user, seq, reason)
+	return err
+}
+
+func (s school) carryOut(user, seq uint64, reason string) (undo.Plan, error) {
 	return undo.Run(s.T.Context(), s.Caller(user), fmt.Sprint("undo-", seq), undo.Request{Seq: seq, Reason: reason})
 }
 
@@ -97,6 +102,15 @@ func (s school) revisions(class uint64) []attendance.Closing {
 		s.T.Errorf("the report of class %d differs from its last revision", class)
 	}
 	return sheet.Revisions
+}
+
+// newestReason returns the reason that the history shows for the last revision of 7A's November.
+func (s school) newestReason() string {
+	s.T.Helper()
+	sheet := s.november(classA)
+	history, err := schooltest.Read(s.School, admin, sheet.ReadHistory)
+	s.Must(err)
+	return history[len(history)-1].Why
 }
 
 func (s school) november(class uint64) recap.Sheet {
@@ -199,7 +213,7 @@ func TestUndoInAClosedMonthNeedsAnAdministratorAndAReason(t *testing.T) {
 		t.Error("the undo must be offered to the administrator alone")
 	}
 	s.Must(s.run(admin, seq, "wrong pupil"))
-	if a, b := s.revisions(classA), s.revisions(classB); len(a) != 2 || a[1].Reason != "wrong pupil" || len(b) != 1 {
+	if a, b := s.revisions(classA), s.revisions(classB); len(a) != 2 || s.newestReason() != "wrong pupil" || len(b) != 1 {
 		t.Errorf("got %d and %d revisions, want 2 with the reason, and 1", len(a), len(b))
 	}
 }
@@ -212,9 +226,10 @@ func TestRetryStoresTheMissingRevision(t *testing.T) {
 
 		c, request := s.Caller(admin), undo.Request{Seq: call.Seq, Reason: "wrong day"}
 		var err error
-		inject(func() { err = undo.Run(s.T.Context(), c, "key", request) })
+		inject(func() { _, err = undo.Run(s.T.Context(), c, "key", request) })
 		if err != nil {
-			s.Must(undo.Run(s.T.Context(), s.Caller(admin), "key", request))
+			_, err = undo.Run(s.T.Context(), s.Caller(admin), "key", request)
+			s.Must(err)
 		}
 
 		all := s.revisions(classA)
@@ -250,7 +265,7 @@ func TestResumedUndoKeepsTheReasonOfItsEarlierSteps(t *testing.T) {
 
 		request := undo.Request{Seq: joined.Outcome.Seq, Reason: "wrong list"}
 		c = s.Caller(admin)
-		inject(func() { _ = undo.Run(s.T.Context(), c, "first", request) }) // The retry must finish the undo.
+		inject(func() { _, _ = undo.Run(s.T.Context(), c, "first", request) }) // The retry must finish the undo.
 		rest, err := s.read(admin, request.Seq)
 		s.Must(err)
 		if len(rest.Closed) == 0 {
@@ -258,7 +273,7 @@ func TestResumedUndoKeepsTheReasonOfItsEarlierSteps(t *testing.T) {
 		}
 		s.Must(s.run(admin, request.Seq, request.Reason))
 
-		if all := s.revisions(classA); len(all) != 2 || all[1].Reason != "wrong list" {
+		if all := s.revisions(classA); len(all) != 2 || s.newestReason() != "wrong list" {
 			s.T.Errorf("got %d revisions, want 2 with the reason", len(all))
 		}
 	})
@@ -281,7 +296,7 @@ func TestUndoWaitsUntilOtherChangesOfAClosedMonthAreSigned(t *testing.T) {
 	_, err = recap.Close(t.Context(), s.Caller(admin), month, "Budi was late")
 	s.Must(err)
 	s.Must(s.run(admin, seq, "wrong pupil"))
-	if all := s.revisions(classA); len(all) != 3 || all[2].Reason != "wrong pupil" {
+	if all := s.revisions(classA); len(all) != 3 || s.newestReason() != "wrong pupil" {
 		t.Errorf("got %d revisions, want 3 with the reason", len(all))
 	}
 }

@@ -249,7 +249,7 @@ func (r *run) put(ctx context.Context, w *work) (uint64, error) {
 	if w.key == "" || r.DryRun {
 		return r.step(ctx, w.put)
 	}
-	return r.createOnce(ctx, w.key, w.put, func(s *access.Scope, id uint64) (bool, error) {
+	return r.createOnce(ctx, w.key, w.put, nil, func(s *access.Scope, id uint64) (bool, error) {
 		u, err := unchecked.Tx(s).User(id)
 		if err != nil {
 			return false, err
@@ -321,10 +321,31 @@ func (r *run) join(ctx context.Context, m move, rows []*work) (err error) {
 	return nil
 }
 
-// createGroup creates a group, unless another import has just done that, and returns its id.
-func (r *run) createGroup(ctx context.Context, g attendance.Group) (uint64, error) {
+// createGroup creates a group, unless another request has just done that, and returns its id.
+func (r *run) createGroup(ctx context.Context, g attendance.Group) (id uint64, err error) {
+	err = r.caller.RetryStale(ctx, func() (err error) {
+		id, err = r.tryCreateGroup(ctx, g)
+		return err
+	})
+	return id, err
+}
+
+// tryCreateGroup is one attempt of createGroup.
+func (r *run) tryCreateGroup(ctx context.Context, g attendance.Group) (uint64, error) {
+	var basis *attendance.Basis
+	_, err := r.caller.Read(ctx, cluster.Read{MinIndex: r.caller.Trace().Index}, func(s *access.Scope) (err error) {
+		basis, err = people.CheckClassName(s, attendance.Group{}, g)
+		return err
+	})
+	if exists, ok := errors.AsType[people.ClassExistsError](err); ok {
+		return exists.Class.ID, nil
+	}
+	if err != nil {
+		return 0, err
+	}
+
 	key, b := importKey(g.Kind.String()+" "+g.Name), attendance.PutGroup{Name: g.Name, Kind: g.Kind}
-	return r.createOnce(ctx, key, b, func(s *access.Scope, id uint64) (bool, error) {
+	return r.createOnce(ctx, key, b, basis, func(s *access.Scope, id uint64) (bool, error) {
 		earlier, err := s.Group(id)
 		if err != nil {
 			return false, err
@@ -343,9 +364,10 @@ func importKey(text string) string {
 // returns the earlier id, provided that isUnchanged reports true. If the earlier user or group was deleted or renamed
 // since, it creates another one.
 func (r *run) createOnce(
-	ctx context.Context, key string, b attendance.Body, isUnchanged func(*access.Scope, uint64) (bool, error),
+	ctx context.Context, key string, b attendance.Body, basis *attendance.Basis,
+	isUnchanged func(*access.Scope, uint64) (bool, error),
 ) (uint64, error) {
-	result, err := r.caller.Change(ctx, key, b)
+	result, err := r.caller.ChangeIf(ctx, key, b, basis)
 	if err != nil || !result.Outcome.Replayed {
 		return result.Outcome.ID, err
 	}
@@ -356,7 +378,7 @@ func (r *run) createOnce(
 		return err
 	})
 	if errors.Is(err, store.ErrNotFound) || (err == nil && !isReusable) {
-		return r.step(ctx, b)
+		result, err = r.caller.StepIf(ctx, b, basis)
 	}
 	return result.Outcome.ID, err
 }

@@ -69,10 +69,41 @@ func CloseIfTaken(ctx context.Context, c *access.Caller, sel Selection, reason s
 	return closeMonth(ctx, c, sel, reason, true)
 }
 
-// closeMonth implements Close and CloseIfTaken. It checks all sheets first, so that a refusal stores nothing.
+// closeRequest contains what the caller has asked for when closing a month.
+type closeRequest struct {
+	reason      string
+	onlyIfTaken bool // see [CloseIfTaken]
+	mayRevise   bool // the caller is an administrator
+	isOneGroup  bool
+}
+
+// isDue reports whether the request stores a revision of a sheet, or returns the problem that refuses the request.
+func (q closeRequest) isDue(s Sheet) (bool, error) {
+	if s.HasChanged() && !q.mayRevise {
+		if q.isOneGroup {
+			return false, errRevision
+		}
+		return false, nil // A principal who closes all groups skips those that would need another revision.
+	}
+	switch {
+	case q.isOneGroup && s.IsTooLong():
+		return false, errTooLong
+	case !s.NeedsClosing():
+		return false, nil
+	case s.IsUnfinished():
+		return false, errUnfinished
+	case s.HasChanged() && q.reason == "":
+		return false, problem.InvalidField("reason", invalid.Missing)
+	case q.onlyIfTaken && len(s.NotTaken) > 0:
+		return false, ErrNotTaken
+	}
+	return true, nil
+}
+
+// closeMonth implements Close and CloseIfTaken.
 func closeMonth(
 	ctx context.Context, c *access.Caller, sel Selection, reason string, onlyIfTaken bool,
-) (last []attendance.Closing, err error) {
+) ([]attendance.Closing, error) {
 	if err := attendance.CheckText("reason", reason, attendance.MaxName); err != nil {
 		return nil, err
 	}
@@ -80,43 +111,28 @@ func closeMonth(
 	if err != nil {
 		return nil, err
 	}
-	mayRevise := c.Kind() == access.Admin
-	for _, s := range sheets {
-		// A principal who closes all groups skips those that would need another revision.
-		if s.HasChanged() && !mayRevise && sel.GroupID == 0 {
-			continue
-		}
-		switch {
-		case s.HasChanged() && !mayRevise:
-			return nil, errRevision
-		case sel.GroupID != 0 && s.IsTooLong():
-			return nil, errTooLong
-		case !s.NeedsClosing():
-		case s.IsUnfinished():
-			return nil, errUnfinished
-		case s.HasChanged() && reason == "":
-			return nil, problem.InvalidField("reason", invalid.Missing)
-		case onlyIfTaken && len(s.NotTaken) > 0:
-			return nil, ErrNotTaken
-		}
-	}
-	return closeSheets(ctx, c, sheets, reason)
+	q := closeRequest{reason, onlyIfTaken, c.Kind() == access.Admin, sel.GroupID != 0}
+	return q.closeSheets(ctx, c, sheets)
 }
 
 // closeSheets stores a revision for each sheet that needs one, in batches. It returns the last revision of every sheet
-// that has one.
-func closeSheets(ctx context.Context, c *access.Caller, sheets []Sheet, reason string) ([]attendance.Closing, error) {
+// that has one. It checks all sheets first, so that a refusal stores nothing.
+func (q closeRequest) closeSheets(ctx context.Context, c *access.Caller, sheets []Sheet) ([]attendance.Closing, error) {
 	last := make([]attendance.Closing, len(sheets))
 	var due []int
 	for i, s := range sheets {
 		last[i], _ = s.Closing()
-		if s.NeedsClosing() && (c.Kind() == access.Admin || !s.HasChanged()) {
+		isDue, err := q.isDue(s)
+		if err != nil {
+			return nil, err
+		}
+		if isDue {
 			due = append(due, i)
 		}
 	}
 
 	stored, err := access.Batch(ctx, c, access.GroupsAtOnce, due, func(i int) (err error) {
-		last[i], err = closeSheet(ctx, c, sheets[i], reason)
+		last[i], err = q.closeSheet(ctx, c, sheets[i])
 		return err
 	})
 	if err != nil && stored > 0 {
@@ -152,37 +168,44 @@ func readDecided(ctx context.Context, c *access.Caller, r reader) (sheets []Shee
 		}
 		for i := range sheets {
 			sheets[i].imprint = sheets[i].present.imprint(typedFor)
+			sheets[i].basis = s.Basis(sheets[i].Days).With(nil, []uint64{sheets[i].GroupID})
+			sheets[i].basis.CheckIns = true
 		}
 		return nil
 	})
 	return sheets, err
 }
 
-// closeSheet stores a revision of a sheet, and also succeeds if a faster request has stored the current results. That
-// happens when a button is pressed twice.
-func closeSheet(ctx context.Context, c *access.Caller, s Sheet, reason string) (attendance.Closing, error) {
-	x, refusal := storeRevision(ctx, c, s, Cause{Reason: reason})
-	if !problem.IsCode(refusal, problem.Code(attendance.FactChanged.String())) {
-		return x, refusal
-	}
-
-	sheets, err := readDecided(ctx, c, reader{Selection: s.Selection, toClose: true})
-	if err != nil {
-		return x, err
-	}
-	if stored, ok := sheets[0].Closing(); ok {
-		return stored, nil
-	}
-	return x, refusal
+// closeSheet stores a revision of a sheet that is due. If the sheet changes first, it is read and checked again. So
+// closeSheet also succeeds if a faster request has stored the current results, as when a button is pressed twice.
+func (q closeRequest) closeSheet(ctx context.Context, c *access.Caller, s Sheet) (x attendance.Closing, err error) {
+	isCurrent := true
+	err = c.RetryStale(ctx, func() (err error) {
+		if !isCurrent {
+			sheets, err := readDecided(ctx, c, reader{Selection: s.Selection, toClose: true})
+			if err != nil {
+				return err
+			}
+			s = sheets[0]
+			if isDue, err := q.isDue(s); !isDue {
+				x, _ = s.Closing()
+				return err
+			}
+		}
+		isCurrent = false
+		x, err = storeRevision(ctx, c, s, Cause{Reason: q.reason})
+		return err
+	})
+	return x, err
 }
 
-// storeRevision stores a sheet as the next revision. It fails if a concurrent request has stored that revision first.
+// storeRevision stores a sheet as the next revision, unless the sheet has changed since [readDecided] has read it.
 func storeRevision(ctx context.Context, c *access.Caller, s Sheet, cause Cause) (attendance.Closing, error) {
 	x := s.next()
 	if s.HasChanged() {
 		x.Reason, x.Cause = cause.Reason, cause.Seq
 	}
-	result, err := c.Step(ctx, attendance.PutFact{Content: x})
+	result, err := c.StepIf(ctx, attendance.PutFact{Content: x}, &s.basis)
 	if err != nil {
 		return attendance.Closing{}, err
 	}
@@ -218,7 +241,7 @@ func ClosedMonthsOfGroup(tx *store.ReadTx, group uint64, days attendance.DaySet)
 // Cause is the change for which closed months are revised.
 type Cause struct {
 	Users  []uint64 // the people whose results it may have changed
-	Reason string   // "" for a note or a correction, which has its own
+	Reason string   // "" for a note, a correction or an undo, whose event has the reason
 	Seq    uint64   // the event of that note or correction, or the last event of an undo
 	IsUndo bool
 
@@ -234,19 +257,25 @@ type Cause struct {
 // differ from those on the signed paper.
 func Revise(ctx context.Context, c *access.Caller, cause Cause, months []Selection) error {
 	for _, sel := range months {
-		sheets, err := readDecided(ctx, c, reader{Selection: sel, unsigned: cause.Unsigned})
-		if err != nil {
-			return err
-		}
-		s, isDue := sheets[0].revisedFor(cause)
-		if !isDue {
-			continue
-		}
-		if _, err := storeRevision(ctx, c, s, cause); err != nil {
+		if err := c.RetryStale(ctx, func() error { return reviseMonth(ctx, c, cause, sel) }); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// reviseMonth is one attempt of [Revise] for one sheet.
+func reviseMonth(ctx context.Context, c *access.Caller, cause Cause, sel Selection) error {
+	sheets, err := readDecided(ctx, c, reader{Selection: sel, unsigned: cause.Unsigned})
+	if err != nil {
+		return err
+	}
+	s, isDue := sheets[0].revisedFor(cause)
+	if !isDue {
+		return nil
+	}
+	_, err = storeRevision(ctx, c, s, cause)
+	return err
 }
 
 // revisedFor returns the sheet to store after a change, and reports whether there is one; see [Revise].

@@ -44,11 +44,11 @@ func (s Sheet) ReadHistory(view *access.Scope) ([]Revision, error) {
 		if err != nil {
 			return nil, err
 		}
-		reason, err := reasonOf(view, x.Cause)
+		reason, err := reasonOf(view, x)
 		if err != nil {
 			return nil, err
 		}
-		revision.Why = cmp.Or(x.Reason, reason)
+		revision.Why = reason
 		all[i] = revision
 	}
 	return all, nil
@@ -131,32 +131,36 @@ func authorOf(tx *store.ReadTx, seq uint64) (string, error) {
 	return author[0].Name, nil
 }
 
-// reasonOf returns the text of the note or the correction in an event. It returns "" if the caller may not read that
-// text, or if the event is gone or its person erased.
-func reasonOf(view *access.Scope, seq uint64) (string, error) {
-	if seq < view.Meta().FirstSeq {
-		return "", nil
+// reasonOf returns the reason that was typed for a revision, or for the note, the correction or the undo behind it. It
+// returns "" if the caller may not read that text, or if its event is gone or its person erased.
+func reasonOf(view *access.Scope, x attendance.Closing) (string, error) {
+	if x.Cause < view.Meta().FirstSeq {
+		return x.OwnReason(), nil
 	}
-	e, err := unchecked.Tx(view).Event(seq)
+	e, err := unchecked.Tx(view).Event(x.Cause)
 	if err != nil {
 		return "", err
 	}
-	f, isFact := e.Detail.(attendance.Fact)
-	if !isFact {
-		return "", nil
-	}
-	visible, err := view.ToView(f.Days()).DaysOf(f.Subject())
-	if err != nil || !visible.Overlaps(f.Days()) || !view.SeesReasons(f.Subject(), f.Days()) {
-		return "", err
+
+	reason, days := "", x.Days()
+	switch d := e.Detail.(type) {
+	case attendance.UndoStep:
+		reason, err = unchecked.Tx(view).UndoReason(d)
+		if err != nil || d.UserID == 0 {
+			return reason, err
+		}
+	case attendance.Fact:
+		note, _ := d.Content.(attendance.Note)
+		correction, _ := d.Content.(attendance.Correction)
+		reason, days = cmp.Or(note.Text, correction.Reason), d.Days()
 	}
 
-	switch c := f.Content.(type) {
-	case attendance.Note:
-		return c.Text, nil
-	case attendance.Correction:
-		return c.Reason, nil
+	user := e.DataSubject()
+	visible, err := view.ToView(days).DaysOf(user)
+	if err != nil || !visible.Overlaps(days) || !view.SeesReasons(user, days) {
+		return "", err
 	}
-	return "", nil
+	return reason, nil
 }
 
 // Describe returns the first changes in words, such as "Budi, 12 Feb 2027: A → S", and the number of the rest.

@@ -42,6 +42,7 @@ type Sheet struct {
 	revision *Revision           // the origin of the sheet's revision, if its table states it
 	present  Margins             // what a new revision would keep
 	imprint  *attendance.Imprint // present in its stored form; set only by readDecided
+	basis    attendance.Basis    // what the sheet was read from; set only by readDecided
 
 	isClass  bool
 	isStored bool // its rows are read from a revision
