@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -241,7 +242,9 @@ func audience(s *access.Scope) (a stream.Audience, err error) {
 	a.People = make(map[uint64]struct{})
 	for _, g := range s.OwnGroups() {
 		for _, id := range s.PeopleOf(g, store.Member) {
-			a.People[id] = struct{}{}
+			if !s.KnowsOnlyFromClub(g, id) {
+				a.People[id] = struct{}{}
+			}
 		}
 	}
 	a.Days, err = s.DaysDuring(attendance.Always())
@@ -326,6 +329,9 @@ func permissions(e attendance.Event) stream.Permissions {
 		return stream.Permissions{Everyone: d.Name == access.SecretName}
 	case attendance.GroupChange, attendance.MembershipChange, attendance.Promotion:
 		return stream.Permissions{Groups: true}
+	case attendance.Fact: // A department that begins or ceases to set its pupils' hours is no club, or becomes one.
+		hours := []attendance.FactKind{attendance.AssignmentFact, attendance.ScheduleFact, attendance.SpecialDayFact}
+		return stream.Permissions{Groups: slices.Contains(hours, d.Kind())}
 	}
 	return stream.Permissions{}
 }

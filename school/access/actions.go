@@ -86,11 +86,12 @@ func (s *Scope) ToChangeFor(days attendance.DayRange, users ...uint64) (*Scope, 
 // for changes about herself.
 func (s *Scope) EarliestDayOf(user uint64) attendance.Day {
 	isOther := user != s.Viewer.ID || s.capacities[administrator]
-	isOnlyInClub := s.sees(ownGroups, user) && !s.sees(ownClasses, user)
+	isMember := func(group uint64) bool { return s.Belongs(group, store.Member, user) }
+	isOnlyInDepartment := slices.ContainsFunc(s.groups, isMember) && !s.sees(ownClasses, user)
 	return s.earliestDay(func(w audience) bool {
 		// The user must be another person in the audience. A teacher's permission excludes the pupils whom she has only
 		// in a department, but a permission for everyone includes them.
-		return isOther && s.sees(w, user) && (w.hasAny(everyone) || !isOnlyInClub)
+		return isOther && s.sees(w, user) && (w.hasAny(everyone) || !isOnlyInDepartment)
 	})
 }
 
@@ -257,21 +258,24 @@ func (s *Scope) includes(w audience, user uint64) (bool, error) {
 	switch {
 	case w.hasAny(everyone),
 		w.hasAny(oneself) && user == s.Viewer.ID,
-		w.hasAny(ownGroups) && slices.ContainsFunc(s.groups, isMember),
+		w.hasAny(caredFor) && slices.ContainsFunc(s.caring, isMember),
 		w.hasAny(actingClasses) && slices.ContainsFunc(s.duties.ActingClasses(), isMember),
 		w.hasAny(deviceGroups) && s.tx.TakesPart(user, s.groups):
 		return true, nil
 	}
 
-	// The remaining categories need reads of the state: first the caller's classes, and then the user.
-	if w.hasAny(ownClasses) {
+	// The remaining categories need reads of the state: first the caller's groups, and then the user.
+	if w.hasAny(ownGroups | ownClasses) {
 		for _, group := range s.groups {
 			if !isMember(group) {
 				continue
 			}
-			isClass, err := s.isClass(group)
-			if isClass || err != nil {
-				return isClass, err
+			isOwn, err := s.isClass(group)
+			if !isOwn && err == nil && w.hasAny(ownGroups) {
+				isOwn, err = s.recordsToday(group, user)
+			}
+			if isOwn || err != nil {
+				return isOwn, err
 			}
 		}
 	}

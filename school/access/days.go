@@ -86,6 +86,7 @@ func (s *Scope) readOwnPeriods() ([]taughtPeriod, error) {
 //   - A teacher takes over 7A on Wednesday. The former teacher keeps the days up to Tuesday. The new teacher gets all
 //     days in 7A since 1 July, but only of the pupils who are still in 7A on Wednesday.
 //   - The days on which a person was in no group belong to the person's present teachers.
+//   - A pupil's days belong to none of her clubs.
 func (s *Scope) DaysOf(user uint64) (attendance.DaySet, error) {
 	return s.daysOf(user, attendance.Always())
 }
@@ -115,7 +116,7 @@ func (s *Scope) daysOf(user uint64, p attendance.DayRange) (days attendance.DayS
 	}
 
 	// A current teacher also gets the days on which the person was in no group: all days, minus the memberships.
-	if s.sees(s.grant.inGroup, user) {
+	if s.sees(s.grant.inGroup&^caredFor, user) {
 		days = attendance.DaySet{attendance.Always()}
 	}
 	for _, periods := range memberships {
@@ -125,7 +126,11 @@ func (s *Scope) daysOf(user uint64, p attendance.DayRange) (days attendance.DayS
 	}
 
 	for _, t := range taught {
-		for _, asMember := range memberships[t.group] {
+		inGroup, err := s.withoutClubDays(t.group, user, memberships[t.group], p)
+		if err != nil {
+			return nil, err
+		}
+		for _, asMember := range inGroup {
 			// If the person was in the group on any day of the teacher's period, the teacher also gets the person's
 			// earlier days in that group, back to the start of the school year.
 			if !asMember.Within(t.DayRange).IsEmpty() {

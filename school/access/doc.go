@@ -6,7 +6,8 @@
 //
 // # Terms
 //
-//   - A group is a class or a department. A club or an elective is also a department.
+//   - A group is a class or a department. A club or an elective is also a department. Its head has the group, but
+//     none of its pupils: a list of a group's members must check each of them.
 //   - A duty gives a teacher extra permissions on certain days: as the front desk, the principal, the counsellor, or a
 //     stand-in for another teacher's class.
 //   - A night is a session that is open across midnight.

@@ -11,7 +11,8 @@ import (
 
 var (
 	errGuardiansHidden = problem.Forbidden(problem.RuleGuardians,
-		"Guardians are shown to the teachers of the pupil's class, the front desk, the counsellor and the principal.")
+		"Guardians are shown to the teachers of the pupil's class, the front desk, the counsellor, the principal, "+
+			"and the head of a dormitory who cares for the pupil.")
 	errGuardiansFixed = problem.Forbidden(problem.RulePresentClass,
 		"Only administrators and the teachers of the pupil's class change guardians.")
 	errNotToTell = problem.Forbidden(problem.RuleMessages,

@@ -45,6 +45,7 @@ var permissions = [...][]permission{
 		{actingClasses, daysInGroup, view | seeRecaps | seeNumbers},
 		{actingClasses, anyDay, seeGuardians},
 	},
+	carer:          {{caredFor, daysInGroup, view | requestLeave}, {caredFor, anyDay, seeGuardians}},
 	widerTeacher:   {{pupils, twoMonths, reachBack}},
 	widerPrincipal: {{everyone, anyDay, change | reachBack | closeMonth | nameStandIns | copyTotals}},
 }
@@ -73,6 +74,7 @@ const (
 	groupDevice // a device whose token names groups
 
 	actingTeacher  // a standIn who also runs the class as its acting homeroom teacher
+	carer          // the head of a dormitory; see clubs.go
 	widerTeacher   // homeroomTeacher, while settings.WiderPermissions is on
 	widerPrincipal // principal, while settings.WiderPermissions is on
 )
@@ -118,8 +120,9 @@ const (
 	everyone       audience = 1 << iota // all users and groups
 	activePeople                        // all users who are not deactivated
 	pupils                              // all pupils and classes, without the staff in a class
-	ownGroups                           // the groups of which the caller is in charge, and their members
+	ownGroups                           // the groups of which the caller is in charge, and their members, except in a club
 	ownClasses                          // ownGroups without the departments
+	caredFor                            // the members of the groups in which the caller is a carer
 	deviceGroups                        // the groups that a device's token names, with their members and teachers
 	coveredClasses                      // a stand-in's classes, and their members; see grant.covered
 	actingClasses                       // the coveredClasses that the caller runs, and their members
@@ -167,6 +170,7 @@ const (
 	seeRecaps                          // recaps, the reports with totals of attendance codes: ToSeeRecaps
 	seeNumbers                         // pupil numbers (NIS and NISN) in a recap: ToSeeNumbers
 	change                             // notes, corrections and roll calls: ToChange, ToChangeFor
+	requestLeave                       // notes that wait for a decision: RequestsLeaveFor
 	reachBack                          // make changes to days before the recentDays: EarliestDayOf, EarliestDayOfGroup
 	setHours                           // set the hours of the whole school: SetsHours
 	closeMonth                         // close a month for the first time: MayCloseMonth

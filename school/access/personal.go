@@ -25,18 +25,34 @@ func (s *Scope) NeedEveryone() error {
 func (s *Scope) NeedEveryoneToday() error { return s.ToView(s.Today().Only()).NeedEveryone() }
 
 // NeedWithinReach returns a problem unless the caller sees a person today, or the person has ever been a member of a
-// group within the caller's reach. A past roll call of a teacher's class may list such a former member.
+// group within the caller's reach, other than her club. A past roll call of a teacher's class may list such a former
+// member.
 func (s *Scope) NeedWithinReach(user uint64) error {
-	if s.Sees(user) || s.ToView(s.Today().Only()).Sees(user) {
+	if s.Sees(user) {
 		return nil
 	}
+	view := s.ToView(s.Today().Only())
+	if view.Sees(user) {
+		return nil
+	}
+
 	groups, err := s.tx.DaysIn(user, attendance.Always())
 	if err != nil {
 		return err
 	}
-	for group := range groups {
+	for group, days := range groups {
 		err := s.NeedGroupWithinReach(group)
-		if !problem.IsCode(err, problem.CodeForbidden) {
+		if problem.IsCode(err, problem.CodeForbidden) {
+			continue
+		}
+		if err != nil || !s.capacities[homeroomTeacher] {
+			return err
+		}
+		isClass, err := s.isClass(group)
+		if isClass || err != nil {
+			return err
+		}
+		if days, err = view.withoutClubDays(group, user, days, attendance.Always()); err != nil || len(days) > 0 {
 			return err
 		}
 	}

@@ -51,7 +51,7 @@ func (s *Scope) NeedToReplace(kind attendance.PrintedSecret, group uint64) error
 
 // Shown returns a user as the caller may see them. Anyone who knows a card number or a PIN can check its holder in, so
 // both are masked. The exceptions are a caller who is that user or an administrator, or for whom [Scope.Reissues] is
-// true. The teacher of a club sees 0563537489 as ******7489.
+// true. The head of a work placement sees 0563537489 as ******7489.
 func (s *Scope) Shown(u attendance.User) (attendance.User, error) {
 	if s.capacities[administrator] || u.ID == s.Viewer.ID || u.Card == "" && u.MachinePIN == "" {
 		return u, nil

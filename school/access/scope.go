@@ -39,6 +39,7 @@ type Scope struct {
 	capacities capacities     // the caller's roles and duties, which select rows of the table in permissions.go
 	duties     Duties         // a teacher's extra tasks at this time, such as front desk or substitute
 	groups     []uint64       // the groups of which a teacher is in charge, or that a device's token names
+	caring     []uint64       // those of a teacher's groups that CaringItem lists
 	taught     []taughtPeriod // when the teacher was in charge of which group; nil until readOwnPeriods
 
 	grant grant // the people whom the scope covers
@@ -48,6 +49,7 @@ type Scope struct {
 	// knownClass is the group that isClass has last found to be a class; set only in root. A page asks about the same
 	// class for each of its rows.
 	knownClass uint64
+	registers  map[attendance.DayRange]*store.Register // see clubDays; set only in root
 }
 
 // structureView is a name for an embedded field that other packages cannot select.
@@ -75,6 +77,9 @@ func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
 	s.grant = s.granted(ordinary, attendance.Always())
 	if s.capacities[homeroomTeacher] {
 		s.groups = tx.GroupsOf(s.Viewer.ID, store.Responsible)
+		if err := s.readCaring(); err != nil {
+			return nil, err
+		}
 	}
 
 	// Some routes admit a teacher only through a duty: the day's front desk, or the principal. Verify that duty.
@@ -147,7 +152,7 @@ func (s *Scope) reach() Reach {
 	switch {
 	case s.reaches(everyone):
 		return All
-	case s.reaches(ownGroups | deviceGroups):
+	case s.reaches(ownGroups | caredFor | deviceGroups):
 		return Group
 	case s.reaches(oneself):
 		return Own
@@ -171,7 +176,8 @@ func (s *Scope) SeesOnlyPupilsOf(group uint64) bool {
 // that check a permission call it themselves.
 func (s *Scope) MarkChecked() { s.caller.scoped.Store(true) }
 
-// OwnGroups returns the ids of the groups that the caller's permissions come from, ascending.
+// OwnGroups returns the ids of the groups that the caller's permissions come from, ascending. They include clubs, so
+// each member still needs [Scope.Sees].
 func (s *Scope) OwnGroups() []uint64 { return s.groups }
 
 // reachedGroups returns OwnGroups, together with the classes that the scope covers because the caller is a stand-in (a
@@ -184,7 +190,8 @@ func (s *Scope) reachedGroups() []uint64 {
 	return groups
 }
 
-// OwnPeople returns the caller and the members of their groups, ascending. ok is false if the caller sees others, too.
+// OwnPeople returns the caller and the members of their groups, ascending. It may include people whom the caller does
+// not see, such as a club's members. ok is false if the caller sees others, too.
 func (s *Scope) OwnPeople() (ids []uint64, ok bool) {
 	if s.Everyone() || s.reaches(pupils|deviceGroups) {
 		return nil, false
@@ -271,11 +278,21 @@ func (s *Scope) Visible(after uint64, limit int) []uint64 {
 		ids = append(ids, s.Viewer.ID)
 	}
 	for _, g := range s.groups {
-		ids = append(ids, s.tx.People(g, store.Member, after, limit)...)
+		ids = append(ids, s.visibleIn(g, after, limit)...)
 	}
 	slices.Sort(ids)
 	ids = slices.Compact(ids)
 	return ids[:min(len(ids), limit)]
+}
+
+// visibleIn returns up to limit ids greater than after of the members of a group whom the caller may see.
+func (s *Scope) visibleIn(group, after uint64, limit int) (ids []uint64) {
+	for _, id := range s.PeopleOf(group, store.Member) {
+		if id > after && len(ids) < limit && !s.KnowsOnlyFromClub(group, id) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
 }
 
 // scanVisible returns up to limit ids of visible users by testing each one, which suits a caller who sees most.

@@ -168,12 +168,13 @@ type NoteAct struct {
 // the note back into a request. Undoing the creation of a note withdraws it.
 func NoteActs(s *access.Scope, n attendance.Note, p Progress, change attendance.Event) []NoteAct {
 	var acts []NoteAct
+	isOwn := n.UserID == s.Viewer.ID || change.Principal == s.Principal()
 	switch {
 	case n.State == attendance.Requested && p.HasOffer():
 		return []NoteAct{{"approve", attendance.Approved}, {"refuse", attendance.Refused}}
 	case n.State == attendance.Refused && p.HasOffer():
 		return []NoteAct{{"approve", attendance.Approved}}
-	case n.State == attendance.Requested && n.UserID == s.Viewer.ID && p.IsOpen():
+	case n.State == attendance.Requested && isOwn && p.IsOpen():
 		acts = []NoteAct{{"withdraw", attendance.Withdrawn}}
 	case n.State == attendance.Approved && n.Rank != 0: // Only an edit sets Rank, so there is no approval to undo.
 		acts = []NoteAct{{"withdraw", attendance.Withdrawn}}

@@ -112,8 +112,9 @@ func (x *lessonObserver) add(user uint64, savedAt attendance.Millis) error {
 	l, saw := &x.lesson, x.lesson.Listed(user)
 	look, isDuring := f.LookAtLesson(l.Slot, savedAt)
 	// Add nothing for a pupil who was removed from the lesson or erased, or who has no school at that time. A club's
-	// lesson does not affect the school day either.
-	if saw == 0 || u.Erased || !isDuring || f.IsClub(look.Session.Day, l.GroupID) {
+	// lesson does not affect the school day either, even of a pupil who is between two classes.
+	day := look.Session.Day
+	if saw == 0 || u.Erased || !isDuring || f.IsClub(day, l.GroupID) || f.Classless.Overlaps(day.Only()) {
 		return nil
 	}
 

@@ -48,6 +48,10 @@ func CheckPermission(s *access.Scope, old, changed attendance.Content) error {
 		}
 		return cmp.Or(checkRight(s, changed), error(errOwnNote))
 	}
+	// The head of a dormitory requests leave for its members, and takes back his own request.
+	if requests, err := isCarersRequest(s, old, changed); requests || err != nil {
+		return err
+	}
 	// If only the last day of a note moves, the caller needs permission only for the days that are added or removed.
 	if days, ok := movedEnd(old, changed); ok {
 		return cmp.Or(checkRight(s, days), checkColleague(s, old, changed), checkStart(s, old, changed))

@@ -46,11 +46,13 @@ func withoutReason(n attendance.Note) attendance.Note {
 // entered herself.
 func isPrivate(s *access.Scope, f attendance.Fact) bool {
 	hasReason := f.Kind() == attendance.NoteFact || f.Kind() == attendance.CorrectionFact
-	if !hasReason || f.Subject() == 0 || s.SeesReasons(f.Subject(), f.Days()) {
-		return false
-	}
+	return hasReason && f.Subject() != 0 && !s.SeesReasons(f.Subject(), f.Days()) && !isByCaller(s, f)
+}
+
+// isByCaller reports whether the caller has made the last change to a fact.
+func isByCaller(s *access.Scope, f attendance.Fact) bool {
 	change, err := unchecked.Tx(s).Event(f.Seq)
-	return err != nil || change.Principal != s.Principal() // The author of an unreadable event is unknown.
+	return err == nil && change.Principal == s.Principal() // The author of an unreadable event is unknown.
 }
 
 // checkColleague returns a problem if a change decides a colleague's request, or edits a fact with a private reason.

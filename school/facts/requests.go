@@ -165,3 +165,28 @@ func isPrincipalsDecision(s *access.Scope, old, changed attendance.Content) (boo
 	}
 	return u.Role != attendance.Student, nil
 }
+
+// isCarersRequest reports whether the caller, as the head of a dormitory, requests leave for a pupil, or withdraws or
+// deletes his own request while it waits. He may request what the pupil herself may.
+func isCarersRequest(s *access.Scope, old, changed attendance.Content) (bool, error) {
+	request, isNote := old.(attendance.Note)
+	if old == nil {
+		request, isNote = changed.(attendance.Note)
+	}
+	if !isNote || !mayRequest(attendance.Student, request) {
+		return false, nil
+	}
+	may, err := s.RequestsLeaveFor(request.UserID, request.Days())
+	if !may || err != nil || old == nil {
+		return may, err
+	}
+
+	withdrawn := request
+	withdrawn.State = attendance.Withdrawn
+	if changed != nil && changed != withdrawn {
+		return false, nil
+	}
+	stored, err := unchecked.Tx(s).FactsAbout(request.UserID, request.Days())
+	isOwn := func(f attendance.Fact) bool { return as[attendance.Note](f.Content) == request && isByCaller(s, f) }
+	return slices.ContainsFunc(stored, isOwn), err
+}

@@ -119,6 +119,11 @@ func shownPage(s *access.Scope, f UserFilter, after uint64) ([]attendance.User, 
 	}
 
 	for i, u := range page {
+		if s.KnowsOnlyFromClub(f.Group, u.ID) { // A client needs the names to enter a meeting.
+			u = attendance.User{
+				ID: u.ID, Name: u.Name, Role: u.Role, Active: u.Active, CreatedAt: u.CreatedAt, UpdatedAt: u.UpdatedAt,
+			}
+		}
 		if page[i], err = s.Shown(u); err != nil {
 			return nil, err
 		}

@@ -138,12 +138,15 @@ func (m Member) HasLeave(states ...attendance.NoteState) bool {
 }
 
 // shownTo returns the class list as the caller may see it. A caller who sees a class only as the counsellor does not
-// see its staff.
+// see its staff, and the head of a club does not see its pupils.
 func (r Roll) shownTo(view *access.Scope) Roll {
-	if !view.SeesOnlyPupilsOf(r.Group.ID) {
+	switch {
+	case view.SeesOnlyPupilsOf(r.Group.ID):
+		return r.Only(func(m Member) bool { return m.Role == attendance.Student || view.Sees(m.ID) })
+	case r.Group.Kind == attendance.Class || view.Everyone():
 		return r
 	}
-	return r.Only(func(m Member) bool { return m.Role == attendance.Student || view.Sees(m.ID) })
+	return r.Only(func(m Member) bool { return !view.KnowsOnlyFromClub(r.Group.ID, m.ID) })
 }
 
 // ReadMembers returns the attendance of those users who are active, sorted by name. It returns an error unless the

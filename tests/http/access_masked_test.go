@@ -19,7 +19,8 @@ func TestCardAndPINAreWholeOnlyForThoseWhoManageThem(t *testing.T) {
 	stream := s.Subscribe(world.AdminID, "")
 	stream.Next("hello")
 	s.Must(world.AdminID, "PATCH /users/5", "{"+wholeBadges+"}")
-	s.Must(world.AdminID, "POST /groups", `{"name":"Pramuka","kind":"department","members":[5],"teachers":[2]}`)
+	s.Must(world.AdminID, "POST /groups", `{"name":"PKL","kind":"department","members":[5],"teachers":[2]}`)
+	s.AssignHours(`"group_id":3,"replaces_class":true`, "08:00", "16:00")
 
 	world.WantParts(t, fmt.Sprint(stream.Next("event")["text"]), maskedBadges)
 	world.WantAbsent(t, s.Page(world.AdminID, "/admin/audit"), "0563537489", "66551")
@@ -32,7 +33,7 @@ func TestCardAndPINAreWholeOnlyForThoseWhoManageThem(t *testing.T) {
 	want(world.CitraID, "GET /users/5", wholeBadges)
 	want(world.CitraID, "GET /session", wholeBadges)
 
-	// The teacher of the club cannot confirm a guess either.
+	// The head of the work placement cannot confirm a guess either.
 	searches := []string{"GET /users?q=66551", "GET /users?identifier=card:0563537489"}
 	want(world.TeacherID, "GET /users", maskedBadges)
 	want(world.TeacherID, "GET /users/5", maskedBadges)

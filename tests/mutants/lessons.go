@@ -23,6 +23,11 @@ var lessonMutants = []mutant{
 		pkgs:  []string{"./tests/http"}, run: "TestPermissionsForLessons",
 	},
 	{
+		name: "coach-has-school-days", breaks: "the head of a club reads and changes the school days of its pupils",
+		edits: []edit{{"school/access/clubs.go", "days = days.Without(inClub)", "_ = inClub"}},
+		pkgs:  []string{"./school/access"}, run: "TestHeadOfClubHasOnlyItsStaff",
+	},
+	{
 		name: "club-changes-school-day", breaks: "the stored roll call of a club counts for the school day",
 		edits: []edit{{"store/register.go", "f.WithoutClubs(f.Observations)", "f.Observations[:]"}},
 		pkgs:  []string{"./httpapi/pages/lesson"}, run: "TestStoredRollCallOfAClubCountsOnlyInAMonthOfAnEarlierEdition",

@@ -485,7 +485,7 @@ var mutants = append([]mutant{
 	{
 		name: "club-sees-guardians", breaks: "the teacher of a department sees the numbers of guardians",
 		edits: []edit{{"school/access/permissions.go", "{ownClasses, anyDay,", "{ownGroups, anyDay,"}},
-		pkgs:  []string{"./httpapi/pages/family"}, run: "TestOnlyTeachersInChargeSeeGuardians",
+		pkgs:  []string{"./school/access"}, run: "TestHeadOfClubHasOnlyItsStaff",
 	},
 	{
 		name: "night-ends-at-midnight", breaks: "pages and buttons switch to the next night at midnight",

@@ -198,6 +198,7 @@ func readNewBatch(r *page.Request, d *NewBatch) error {
 			if err != nil {
 				return err
 			}
+			members = slices.DeleteFunc(members, func(u attendance.User) bool { return !mine.Sees(u.ID) })
 			group := BatchGroup{BatchBox: boxOf(d.Inputs, fmt.Sprint(groupBox, g.ID), g.Name)}
 			group.Open = d.Values.Get(ui.ExpandField) == group.Field
 			for _, u := range members {

@@ -150,12 +150,16 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	s.WantWords(world.AdminID, "/admin", "Pupils without a class: 2", "Dewi", "Citra") // No last day ends her account.
 
 	marks := `[{"user_id":5,"code":"absent"},{"user_id":7,"code":"present"}]`
-	s.Must(world.AdminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-23","marks":`+marks+`}`)
+	call := `{"group_id":3,"date":"2026-11-23","marks":` + marks + `}`
+	s.Want(s.Send(world.AdminID, "POST /roll-calls", call), http.StatusBadRequest, "invalid_body")
+	meeting := `{"group_id":3,"date":"2026-11-23","from":"09:00","until":"10:00","subject":"Pramuka",` +
+		`"missing":[5],"present":[7]}`
+	s.Must(world.AdminID, "POST /lessons", meeting)
 	s.WantDayMarks(world.CitraID, world.Monday, "no_school")
-	s.WantDayMarks(dewiID, world.Monday, "present")
+	s.WantDayMarks(dewiID, world.Monday, "no_school")
 
 	s.Must(world.DeviceID, "POST /checkins", `{"type":"in","user_id":5}`)
-	s.WantDayMarks(world.CitraID, world.Monday, "late 120 not_in_class")
+	s.WantDayMarks(world.CitraID, world.Monday, "late 120")
 
 	s.Must(world.AdminID, "POST /groups/1/join", `{"users":[5,7],"since":"2026-11-30"}`)
 	s.WantWords(world.AdminID, "/admin", "!"+texttest.Phrase(t, "classless.title", "without a class"))

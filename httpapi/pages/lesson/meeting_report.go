@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/pages/page"
@@ -128,9 +129,10 @@ func meetingsInstead(tx *access.Scope, group uint64, sel recap.Selection) (strin
 }
 
 // WithoutClubs separates the clubs from a list of sheets, and returns the links to their meetings. A closed sheet
-// that has changed stays, so that it can be closed again.
+// that has changed stays, so that it can be closed again. The head of a club gets no sheet of it, so the clubs among
+// own, the caller's groups, are linked too.
 func WithoutClubs(
-	tx *access.Scope, all []recap.Sheet, sel recap.Selection,
+	tx *access.Scope, all []recap.Sheet, own []uint64, sel recap.Selection,
 ) (sheets []recap.Sheet, clubs []ui.Link, _ error) {
 	for _, s := range all {
 		href, err := meetingsInstead(tx, s.GroupID, sel)
@@ -141,6 +143,26 @@ func WithoutClubs(
 			sheets = append(sheets, s)
 		} else {
 			clubs = append(clubs, ui.Link{Name: s.Name, Href: href})
+		}
+	}
+	if sel.GroupID != 0 {
+		return sheets, clubs, nil
+	}
+
+	for _, id := range own {
+		g, err := tx.AnyGroup(id)
+		if err != nil {
+			return nil, nil, err
+		}
+		if g.Kind == attendance.Class || slices.ContainsFunc(all, func(s recap.Sheet) bool { return s.GroupID == id }) {
+			continue
+		}
+		href, err := meetingsInstead(tx, id, sel)
+		if err != nil {
+			return nil, nil, err
+		}
+		if href != "" {
+			clubs = append(clubs, ui.Link{Name: g.Name, Href: href})
 		}
 	}
 	return sheets, clubs, nil

@@ -178,7 +178,7 @@ func TestStoredRollCallOfAClubCountsOnlyInAMonthOfAnEarlierEdition(t *testing.T)
 		Lines: []attendance.Line{line},
 	}})
 	c.WantDayMarks(world.BudiID, world.Monday, "present")
-	c.WantWords(coachID, fmt.Sprintf("/recap?group_id=%d&month=2026-11", c.id), "Budi")
+	c.WantWords(world.AdminID, fmt.Sprintf("/recap?group_id=%d&month=2026-11", c.id), "Budi")
 }
 
 func TestMeetingStoresTheVisibleTicksAndFillsTheReport(t *testing.T) {

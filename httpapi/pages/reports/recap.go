@@ -83,7 +83,7 @@ func readRecap(r *page.Request, d *Recap) error {
 			list.Sheets = slices.DeleteFunc(list.Sheets, recap.Sheet.IsOfStaff)
 		}
 		if !codes && r.PageStatus == http.StatusOK {
-			if list.Sheets, d.Clubs, err = lesson.WithoutClubs(tx, list.Sheets, sel); err != nil {
+			if list.Sheets, d.Clubs, err = lesson.WithoutClubs(tx, list.Sheets, own, sel); err != nil {
 				return err
 			}
 		}

@@ -40,21 +40,21 @@ func TestWhoRepairsWhichDays(t *testing.T) {
 	}
 }
 
-func TestHeadOfAClubRepairsSevenDaysAndNoSignedAttendanceCode(t *testing.T) {
+func TestHeadOfAWorkPlacementRepairsSevenDaysAndNoSignedAttendanceCode(t *testing.T) {
 	t.Parallel()
 	s := world.NewSmallSchool(t, true)
-	s.Must(world.AdminID, "POST /groups", `{"name":"Pramuka","kind":"department"}`)
+	s.Must(world.AdminID, "POST /groups", `{"name":"PKL","kind":"department"}`)
+	s.AssignHours(`"group_id":4,"replaces_class":true`, "07:00", "14:15")
 	s.Must(world.AdminID, "POST /groups/4/join", `{"users":[3,4],"since":"2026-11-01"}`)
 	s.Must(world.AdminID, "POST /groups/4/join", `{"users":[9],"as_teachers":true,"since":"2026-11-01"}`)
 	for day, want := range map[string]bool{world.Jan12: true, "2026-12-01": false} {
 		body := fmt.Sprintf(`{"user_id":3,"date":%q,"code":"present","reason":"x"}`, day)
 		if got := s.IsDone(s.Send(world.TheOtherTeacher, "POST /corrections", body)); got != want {
-			t.Errorf("the head of the club corrects %s: %v, want %v", day, got, want)
+			t.Errorf("the head corrects %s: %v, want %v", day, got, want)
 		}
 	}
 
-	// The group now sets its members' hours. Its roll call has marked Ani present, and her class has signed that.
-	s.AssignHours(`"group_id":4,"replaces_class":true`, "07:00", "14:15")
+	// The group's roll call has marked Ani present, and her class has signed that.
 	s.Must(world.AdminID, "POST /roll-calls",
 		`{"group_id":4,"date":"2026-12-02","marks":[{"user_id":3,"code":"present"}]}`)
 	s.Must(world.AdminID, "POST /closings", `{"month":"2026-12","group_id":1}`)

@@ -1,0 +1,123 @@
+package lesson_test
+
+import (
+	"fmt"
+	"net/http"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/tests/http/world"
+)
+
+// The private values of a member. Budi has the reason, the guardian and the number, and Ani the position.
+const (
+	diagnosis = "epilepsi"
+	phone     = "81234567890"
+	number    = "7710455"
+	latitude  = "-6.2777"
+)
+
+// addSecrets enters the private values. The note has the id 1.
+func (c club) addSecrets() {
+	c.T.Helper()
+	c.Must(world.TeacherID, "POST /notes", `{"user_id":4,"first":"2026-11-23","code":"sick","text":"`+diagnosis+`"}`)
+	c.Must(world.AdminID, "POST /guardians", `{"user_id":4,"phone":"0`+phone+`"}`)
+	c.Must(world.AdminID, "PUT /users/4/identifiers/nis", `{"value":"`+number+`"}`)
+	c.Must(world.AniID, "POST /checkins", `{"type":"out","latitude":`+latitude+`,"longitude":106.8,"accuracy_m":9}`)
+}
+
+var placeholder = regexp.MustCompile(`\{\w+\}`)
+
+// readings returns URLs of each GET route, about the club, its members and their first facts.
+func (c club) readings() (all []string) {
+	queries := []string{"", "?user_id=4", "?view=totals", "?q=Budi"}
+	for _, name := range []string{"group", "group_id"} {
+		for _, more := range []string{"", "&format=csv", "&view=pupils", "&view=report_card"} {
+			queries = append(queries, fmt.Sprintf("?%s=%d%s", name, c.id, more))
+		}
+	}
+	for _, route := range c.Routes() {
+		if route.Method != http.MethodGet || route.Public() || route.Reach["teacher"] == "none" {
+			continue
+		}
+		path := strings.ReplaceAll(route.Path, "{date}", world.Monday)
+		if !strings.Contains(path, "{") {
+			for _, query := range queries {
+				all = append(all, path+query)
+			}
+			continue
+		}
+		for _, id := range []uint64{1, c.id, world.AniID, world.BudiID} {
+			all = append(all, placeholder.ReplaceAllString(path, fmt.Sprint(id)))
+		}
+	}
+	return all
+}
+
+// secretsShownTo returns, for each private value that a user can read, a URL that shows it.
+func (c club) secretsShownTo(who int) map[string]string {
+	shown := make(map[string]string)
+	for _, path := range c.readings() {
+		body := string(c.Get(who, path).Bytes)
+		for _, secret := range []string{diagnosis, phone, number, latitude} {
+			if strings.Contains(body, secret) {
+				shown[secret] = path
+			}
+		}
+	}
+	return shown
+}
+
+func TestCoachReadsNoPrivateValueOfAMember(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	c.addSecrets()
+	c.meet()
+	if shown := c.secretsShownTo(world.TeacherID); len(shown) != 4 {
+		t.Fatalf("the homeroom teacher reads only %v", shown)
+	}
+
+	if shown := c.secretsShownTo(coachID); len(shown) > 0 {
+		t.Errorf("the coach reads %v", shown)
+	}
+	c.join(world.OtherTeacherID, false)
+	if shown := c.secretsShownTo(coachID); len(shown) > 0 {
+		t.Errorf("the coach of a club with staff reads %v", shown)
+	}
+	world.WantParts(t, string(c.Must(coachID, fmt.Sprint("GET /users?group=", c.id), "").Bytes), "Ani", "Budi")
+}
+
+func TestCoachChangesNoSchoolDay(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	c.addSecrets()
+	for _, x := range []struct{ request, body string }{
+		{"PATCH /notes/1", `{"state":"withdrawn"}`},
+		{"DELETE /notes/1", ""},
+		{"POST /notes", `{"user_id":3,"first":"2026-11-23","code":"excused"}`},
+		{"POST /notes", `{"user_id":3,"first":"2026-11-23","code":"excused","state":"requested"}`},
+		{"POST /corrections", `{"user_id":3,"date":"2026-11-23","code":"absent","reason":"x"}`},
+		{"POST /checkins", `{"type":"in","user_id":4}`},
+	} {
+		c.Want(c.Send(coachID, x.request, x.body), http.StatusForbidden, "forbidden")
+	}
+	c.WantDayMarks(world.BudiID, world.Monday, "sick")
+}
+
+func TestCoachGetsEventsOnlyWhileHisGroupSetsTheHours(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	coach := c.Subscribe(coachID, "topics=attendance")
+	c.addSecrets()
+	c.CheckInAt("09:10", coachID, "in")
+	if event := coach.Next("event"); world.Field(event, "data", "user_id") != float64(coachID) {
+		t.Errorf("the coach's first event is not his own check-in: %v", event)
+	}
+
+	c.AssignHours(fmt.Sprintf(`"group_id":%d,"replaces_class":true`, c.id), "08:55", "16:00")
+	c.CheckInAt("09:20", world.BudiID, "in")
+	if event := coach.Next("event"); world.Field(event, "data", "user_id") != float64(world.BudiID) {
+		t.Errorf("the head of a work placement gets %v", event)
+	}
+}
