@@ -61,6 +61,13 @@ func TestCommandLosesItsBasisDuringAnUpgrade(t *testing.T) {
 	}
 }
 
+// A node of the previous release would ignore the field, and undo all saves.
+func TestUndoOfOneSaveWaitsForTheUpgrade(t *testing.T) {
+	if fitted, ok := (Command{Body: Undo{Seq: 7, OneSave: true}}).Fit(MinLevel); ok {
+		t.Errorf("the previous release would get %+v", fitted)
+	}
+}
+
 func TestEntryRefusesCommandsAboveItsLevel(t *testing.T) {
 	commands := []Command{SystemCommand("n1", "", newAudit{Audit{Action: "a", Note: "new"}})}
 	for level, want := range map[uint32]error{MinLevel: ErrMalformed, Level: nil} {

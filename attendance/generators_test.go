@@ -560,7 +560,7 @@ func validBody(t *rapid.T, op Op) Body {
 	case OpEraseUser:
 		return EraseUser{UserID: validID(t)}
 	case OpUndo:
-		return Undo{Seq: validID(t), Reason: validName(t), UserID: anyUint(t)}
+		return Undo{Seq: validID(t), Reason: validName(t), UserID: anyUint(t), OneSave: anyBool(t)}
 	case OpRemoveUser:
 		return RemoveUser{UserID: validID(t)}
 	case OpListSignIn:

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"slices"
+	"strconv"
 
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/attendance/pb"
@@ -46,6 +47,10 @@ type RollCode struct {
 	Clears    bool // reverts a previously corrected code
 	Note      Code // code of a new approved note: Sick or Excused; 0 for none
 }
+
+// ApprovalKey returns the idempotency key under which a roll call that was saved under key approves a guardian's
+// report. That is a command of its own, and the undo of the save finds it by this key.
+func ApprovalKey(key string, note uint64) string { return key + "." + strconv.FormatUint(note, 10) }
 
 // Op implements Body.
 func (PutRoll) Op() Op { return OpPutRoll }

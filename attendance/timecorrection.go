@@ -42,6 +42,19 @@ const (
 // ShiftedAction is the action of the audit event that marks the completion of a time correction.
 const ShiftedAction = "clock.shifted"
 
+// StartsTimeCorrection reports whether e is the audit note with which a time correction begins.
+func (e Event) StartsTimeCorrection() bool {
+	note, _ := e.Detail.(AuditNote)
+	return note.Action == "clock.shift_started"
+}
+
+// IsOfTimeCorrection reports whether e begins or ends a time correction, or withdraws a record to decide it again.
+func (e Event) IsOfTimeCorrection() bool {
+	note, _ := e.Detail.(AuditNote)
+	tap, _ := e.Detail.(Tap)
+	return e.StartsTimeCorrection() || note.Action == ShiftedAction || e.Type == RecordWithdrawn && tap.CopyOf == 0
+}
+
 // Covers reports whether e, or the check-in that e records, was dated by the wrong clock.
 //
 // A queued check-in is dated by subtracting its age from the leader's clock, so it may be covered although its time is

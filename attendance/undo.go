@@ -10,28 +10,32 @@ import (
 )
 
 // An act is what one press of a button did: one command, or several commands with the same [ActName]. All saves of one
-// roll call are also one act. [Undo] reverts an act with new events, so the history stays whole.
+// roll call together are also an act. [Undo] reverts an act with new events, so the history stays whole.
 
 // ActKind is the kind of an act. The values are append-only.
 type ActKind uint8
 
 // The kinds of act.
 const (
-	RollCallAct  ActKind = 1
+	RollCallAct  ActKind = 1 // all saves of a roll call
 	EntryAct     ActKind = 2 // a correction, a note or a check-in that staff entered for one person
 	LeaveAct     ActKind = 3 // leave for a group; see [PutBatch]
 	DepartureAct ActKind = 4 // people left the school
 	ImportAct    ActKind = 5
 	RemovalAct   ActKind = 6 // people who were entered by mistake were removed
 	CardLinkAct  ActKind = 7 // an unknown card or PIN was linked to a person, and its scans became hers
+	SaveAct      ActKind = 8 // one save of a roll call
 )
 
 // String returns the name used in the API.
 func (k ActKind) String() string { return nameOf(actNames, k) }
 
+// IsOfRollCall reports whether an act of the kind is a roll call, or one of its saves.
+func (k ActKind) IsOfRollCall() bool { return k == RollCallAct || k == SaveAct }
+
 var actNames = map[ActKind]string{
 	RollCallAct: "roll_call", EntryAct: "entry", LeaveAct: "group_leave", DepartureAct: "departure",
-	ImportAct: "import", RemovalAct: "removal", CardLinkAct: "card_link",
+	ImportAct: "import", RemovalAct: "removal", CardLinkAct: "card_link", SaveAct: "roll_call_save",
 }
 
 // ActName joins the commands of one sender into one act. The zero value names no act.
@@ -51,7 +55,7 @@ func (n ActName) IsZero() bool { return n == ActName{} }
 
 func (n ActName) check() error {
 	// The saves of a roll call need no name.
-	if _, isKnown := actNames[n.Kind]; !n.IsZero() && (!isKnown || n.Kind == RollCallAct) {
+	if _, isKnown := actNames[n.Kind]; !n.IsZero() && (!isKnown || n.Kind.IsOfRollCall()) {
 		return errors.New("kind of act is not valid")
 	}
 	return nil
@@ -81,13 +85,16 @@ type Undo struct {
 	Seq    uint64 // any event of the act
 	Reason string // may be empty
 	UserID uint64 // the only person whom the act concerns, whose erasure erases Reason, too; 0 for none
+
+	// OneSave narrows the act of a roll call to the save that has stored the event Seq.
+	OneSave bool
 }
 
 // Op implements Body.
 func (Undo) Op() Op { return OpUndo }
 
 // IsNew implements [NewBody].
-func (b Undo) IsNew() bool { return b.UserID != 0 }
+func (b Undo) IsNew() bool { return b.UserID != 0 || b.OneSave }
 
 // Reduced implements [ReducibleBody].
 func (b Undo) Reduced() Body {
@@ -99,11 +106,18 @@ func (b Undo) check() error {
 	return cmp.Or(need("seq", b.Seq), CheckText("reason", b.Reason, MaxText))
 }
 
-func (b Undo) canon(c codec) { c.fields(&b.Seq, &b.Reason) }
+func (b Undo) canon(c codec) {
+	c.fields(&b.Seq, &b.Reason)
+	if b.OneSave { // Other commands keep the hash that they had in 0.9.0.
+		c.fields(&b.OneSave)
+	}
+}
 
-func (b Undo) wire() message { return &pb.Undo{Seq: b.Seq, Reason: b.Reason, UserId: b.UserID} }
+func (b Undo) wire() message {
+	return &pb.Undo{Seq: b.Seq, Reason: b.Reason, UserId: b.UserID, OneSave: b.OneSave}
+}
 
-func decodeUndo(m *pb.Undo) (Body, error) { return Undo{m.Seq, m.Reason, m.UserId}, nil }
+func decodeUndo(m *pb.Undo) (Body, error) { return Undo{m.Seq, m.Reason, m.UserId, m.OneSave}, nil }
 
 // UndoStep is the decision of an [Undo]. The events of the reverted changes precede it.
 type UndoStep struct {

@@ -145,7 +145,11 @@ func (a *applier) historyOf(x misdated, id uint64) (history, error) {
 
 	h := history{stored: stored, session: sessionOf(stored), isTruncated: !isWhole && x.event.Seq < oldest}
 	for _, seq := range seqs {
-		if seq < a.Meta().FirstSeq {
+		undoneBy, err := a.SaveUndoneBy(seq)
+		if err != nil {
+			return history{}, err
+		}
+		if seq < a.Meta().FirstSeq || undoneBy != 0 {
 			continue
 		}
 		s, err := a.readSave(seq)

@@ -13,7 +13,7 @@ import (
 
 // undo reverts the next part of an act.
 func (a *applier) undo(b attendance.Undo) (attendance.Outcome, error) {
-	act, ok, err := found(a.ActOf(b.Seq))
+	act, ok, err := found(a.FindAct(b.Seq, b.OneSave))
 	if err != nil || !ok {
 		return a.refuseOrFail(attendance.UnknownSeq, b.Seq, err)
 	}

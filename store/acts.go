@@ -35,7 +35,7 @@ type Act struct {
 func (a Act) IsUndone() bool { return a.Undone != 0 }
 
 // ActOf returns the act that the event seq belongs to. The error is ErrNotFound if there is no such event, or if it
-// belongs to nothing that can be undone.
+// belongs to nothing that can be undone. All saves of a roll call form one act, except those that were undone alone.
 func (r *ReadTx) ActOf(seq uint64) (Act, error) {
 	c, isNamed, err := r.actCommandAt(seq)
 	if err != nil {
@@ -55,6 +55,15 @@ func (r *ReadTx) ActOf(seq uint64) (Act, error) {
 	}
 	act.isNamed, act.By, act.LastStep = true, row.by, row.lastStep
 	return act, nil
+}
+
+// FindAct is like [ReadTx.ActOf]. With oneSave, it narrows a roll call to the save that has stored the event seq.
+func (r *ReadTx) FindAct(seq uint64, oneSave bool) (Act, error) {
+	act, err := r.ActOf(seq)
+	if err != nil || !oneSave || act.Kind != attendance.RollCallAct || act.IsUndone() {
+		return act, err
+	}
+	return r.saveOf(act, seq)
 }
 
 // NamedCommand is one command of a named act.

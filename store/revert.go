@@ -12,7 +12,8 @@ import (
 
 // This file plans the undo of an act. The preview and the state machine use the same plan. A change is reverted only if
 // its value is still what the act left. Values are compared by content, so after a later act was undone, the earlier
-// one can be undone, too. revertperson.go plans the changes of accounts and memberships.
+// one can be undone, too. revertperson.go plans the changes of accounts and memberships, and
+// revertsaves.go those of roll calls.
 
 // RevertKind is what a [Revert] changes.
 type RevertKind uint8
@@ -161,17 +162,23 @@ func (r *ReadTx) planStep(act Act, limit int) (UndoStep, error) {
 	if act.isNamed {
 		return p.planPeople(limit)
 	}
-
-	var events []attendance.Event
-	for _, seq := range act.decisions {
-		more, err := r.eventsOf(seq)
-		if err != nil {
-			return UndoStep{}, err
-		}
-		events = append(events, more...)
-	}
-	reverts, err := p.planEvents(events)
+	reverts, err := p.planUnnamed()
 	return UndoStep{Reverts: reverts, IsLast: true}, err
+}
+
+// planUnnamed plans all reverts of an act without a name.
+func (p *planner) planUnnamed() ([]Revert, error) {
+	switch p.act.Kind {
+	case attendance.RollCallAct:
+		return p.planRollCall()
+	case attendance.SaveAct:
+		return p.planSave()
+	}
+	events, err := p.EventsOf(p.act.ID)
+	if err != nil {
+		return nil, err
+	}
+	return p.planEvents(events)
 }
 
 // planPeople plans the next limit people of a named act. Its groups count as the last person.
@@ -264,11 +271,8 @@ func (p *planner) factChanges(events []attendance.Event) (all []*factChange, _ e
 	byKey := make(map[factKey]*factChange)
 	for _, e := range events {
 		f, isFact := e.Detail.(attendance.Fact)
-		if !isFact {
+		if !isFact || isProofOfWork(e) {
 			continue
-		}
-		if o, isMark := f.Content.(attendance.Observation); isMark && o.IsOwn() {
-			continue // The teacher was at work, and her later saves rely on this observation.
 		}
 		before, isKnown := replaced[e.Seq]
 		after := f
@@ -292,6 +296,10 @@ func (p *planner) factChanges(events []attendance.Event) (all []*factChange, _ e
 func isSameContent(a, b attendance.Fact) bool {
 	if a.Content == nil || b.Content == nil {
 		return a.Content == nil && b.Content == nil
+	}
+	// The undo of an earlier save may have changed the lists of a roll call's version.
+	if a.Kind() == attendance.RollCallFact && a.Seq == b.Seq {
+		return true
 	}
 	if n, isNote := a.Content.(attendance.Note); isNote {
 		other, _ := b.Content.(attendance.Note)
@@ -336,7 +344,7 @@ func (p *planner) planFact(c *factChange) ([]Revert, error) {
 
 // canRestore reports whether the rules for new facts still permit the version f in place of now.
 func (p *planner) canRestore(f, now attendance.Fact) (bool, error) {
-	if f.Subject() == 0 { // A roll call is never restored, because its session may have another by now.
+	if f.Subject() == 0 { // A deleted roll call stays deleted, because its session may have another by now.
 		return false, nil
 	}
 	u, err := p.User(f.Subject())

@@ -2,7 +2,6 @@ package store
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 )
@@ -58,7 +57,7 @@ func (r *ReadTx) Rewind(
 // when the teacher saved the form, which may be long before the server received it. An observation's own time is used
 // if it is later.
 func (r *ReadTx) SavedAt(f attendance.Fact) (attendance.Millis, error) {
-	e, err := r.decisionOf(f.Seq)
+	e, err := r.DecisionOf(f.Seq)
 	if err != nil {
 		return 0, err
 	}
@@ -75,56 +74,13 @@ func (r *ReadTx) SavedAt(f attendance.Fact) (attendance.Millis, error) {
 	return e.At, nil
 }
 
-// decisionOf returns the decision event of the command that stored the event seq. The events of a command are adjacent
-// and have the same time, and only the last has the idempotency key.
-//
-// The transaction caches the result for long commands. For example, a note for 1,000 people has 1,000 events, and each
-// lookup would otherwise read all that follow.
-func (r *ReadTx) decisionOf(seq uint64) (attendance.Event, error) {
-	e, err := r.Event(seq)
-	if err != nil {
-		return e, err
-	}
-	for e.Key == "" && e.Seq < r.meta.Seq {
-		if i := slices.IndexFunc(r.decided, func(run eventRun) bool { return run.has(e.Seq) }); i >= 0 {
-			r.decided[i].first = min(r.decided[i].first, seq)
-			return r.decided[i].last, nil
-		}
-
-		next, err := r.Event(e.Seq + 1)
-		if err != nil {
-			return e, err
-		}
-		if next.At != e.At {
-			break
-		}
-		e = next
-	}
-
-	if e.Seq-seq >= minRememberedRun && e.Seq < r.meta.Seq { // A writer may still add to the last command.
-		r.decided = append(r.decided, eventRun{seq, e})
-	}
-	return e, nil
-}
-
-// minRememberedRun is the number of events from which remembering a command is cheaper than reading it again.
-const minRememberedRun = 16
-
-// eventRun is the events from first to last, for all of which decisionOf returns last.
-type eventRun struct {
-	first uint64
-	last  attendance.Event
-}
-
-func (r eventRun) has(seq uint64) bool { return r.first <= seq && seq <= r.last.Seq }
-
 // WithoutLessonReports returns the facts without the pending leave requests that lessons created.
 func (r *ReadTx) WithoutLessonReports(all []attendance.Fact) ([]attendance.Fact, error) {
 	rest, _, err := partition(all, func(f attendance.Fact) (bool, error) {
 		if n, _ := f.Content.(attendance.Note); n.State != attendance.Requested || f.Seq < r.meta.FirstSeq {
 			return false, nil
 		}
-		e, err := r.decisionOf(f.Seq)
+		e, err := r.DecisionOf(f.Seq)
 		if err != nil {
 			return false, err
 		}

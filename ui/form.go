@@ -78,7 +78,8 @@ func (s Step) Open() bool { return !s.Done && !s.Aside }
 // Undo is the button that takes back an act: what one press did. The zero value shows nothing. The button is a form of
 // its own, so it cannot stand inside another form.
 type Undo struct {
-	Seq uint64 // any event of the act
+	Seq      uint64 // any event of the act
+	AllSaves bool   // the act is a whole roll call, and not only the save of that event
 	// Label is the key of the text of a button that stands alone, such as "Undo this import". With "", the button is
 	// the quiet "Undo" of a row.
 	Label string

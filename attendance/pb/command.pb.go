@@ -3183,7 +3183,8 @@ type Undo struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"` // any event of the act
 	Reason        string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
-	UserId        uint64                 `protobuf:"varint,3,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"` // whose personal data the reason is; since level 21
+	UserId        uint64                 `protobuf:"varint,3,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`    // whose personal data the reason is; since level 21
+	OneSave       bool                   `protobuf:"varint,4,opt,name=one_save,json=oneSave,proto3" json:"one_save,omitempty"` // of a roll call, only the save of that event; since level 21
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3237,6 +3238,13 @@ func (x *Undo) GetUserId() uint64 {
 		return x.UserId
 	}
 	return 0
+}
+
+func (x *Undo) GetOneSave() bool {
+	if x != nil {
+		return x.OneSave
+	}
+	return false
 }
 
 var File_attendance_pb_command_proto protoreflect.FileDescriptor
@@ -3504,11 +3512,12 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\bPutPhoto\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\x04R\x06noteId\x12\x10\n" +
 	"\x03sum\x18\x02 \x01(\fR\x03sum\x12\x16\n" +
-	"\x06remove\x18\x03 \x01(\bR\x06remove\"I\n" +
+	"\x06remove\x18\x03 \x01(\bR\x06remove\"d\n" +
 	"\x04Undo\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x17\n" +
-	"\auser_id\x18\x03 \x01(\x04R\x06userId*\xfd\x04\n" +
+	"\auser_id\x18\x03 \x01(\x04R\x06userId\x12\x19\n" +
+	"\bone_save\x18\x04 \x01(\bR\aoneSave*\xfd\x04\n" +
 	"\x02Op\x12\x12\n" +
 	"\x0eOP_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_CHECK_IN\x10\x01\x12\x0f\n" +

@@ -3148,6 +3148,7 @@ paths:
       x-problems: [month_closed, own_case]
       parameters:
         - {$ref: '#/components/parameters/ActSeq'}
+        - {$ref: '#/components/parameters/OneSave'}
         - {$ref: '#/components/parameters/MinIndex'}
         - {$ref: '#/components/parameters/MaxStale'}
         - {$ref: '#/components/parameters/Consistency'}
@@ -3168,6 +3169,7 @@ paths:
       x-problems: [month_changed, month_closed, own_case, partly_done]
       parameters:
         - {$ref: '#/components/parameters/ActSeq'}
+        - {$ref: '#/components/parameters/OneSave'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: false
@@ -5352,6 +5354,13 @@ components:
     To: {name: to, in: query, description: Last day., schema: {type: string, format: date}}
     UserID: {name: user_id, in: query, description: Only this person., schema: {type: integer, minimum: 1}}
     FactID: {name: id, in: path, required: true, description: Id of the resource., schema: {type: integer, minimum: 1}}
+    OneSave:
+      name: one_save
+      in: query
+      description: >-
+        With true, the act of a roll call's event is only the save that stored the event, instead of all saves. Other
+        acts are unaffected. The response is 404 if a time correction has changed the roll call since that save.
+      schema: {type: boolean, default: false}
     ActSeq:
       name: seq
       in: path
@@ -5633,7 +5642,7 @@ components:
         act: {type: integer, description: Seq of the first decision of the act that is undone., examples: [10482]}
         kind:
           type: string
-          enum: [roll_call, entry, group_leave, departure, import, removal, card_link]
+          enum: [roll_call, roll_call_save, entry, group_leave, departure, import, removal, card_link]
           description: Kind of the act.
         reason: {type: string, description: Reason for the undo; may be empty., examples: [Wrong day]}
         reverted: {type: integer, description: Number of changes that this step has reverted., examples: [32]}
@@ -6176,7 +6185,7 @@ components:
         act: {type: integer, description: 'Id of the act, as in the event act.undone.', examples: [10482]}
         kind:
           type: string
-          enum: [roll_call, entry, group_leave, departure, import, removal, card_link]
+          enum: [roll_call, roll_call_save, entry, group_leave, departure, import, removal, card_link]
           description: Kind of act. An entry is a note, a correction or a check-in that staff entered for one person.
         principal: {type: string, description: User who made the act., examples: [user:7]}
         at: {$ref: '#/components/schemas/Time', description: Time of the act's first event.}
@@ -6201,6 +6210,9 @@ components:
                 description: Group of the roll call, group that is deleted, or group to which the person returns.
                 examples: [1]
               stays: {type: boolean, description: 'Whether it has changed since the act, so that the undo leaves it.'}
+              deletes:
+                type: boolean
+                description: True if the act created this roll call, note or other fact, so that the undo deletes it.
         closed_months:
           type: array
           description: Closed months that get a new revision. If there are any, the undo needs a reason.

@@ -6,7 +6,6 @@ import (
 	"net/url"
 	"slices"
 
-	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/pages/page"
 	"github.com/hadir-school/hadir/httpapi/pages/paths"
@@ -26,16 +25,23 @@ func (s *Site) undoRoutes() []auth.Route {
 	}
 }
 
+// undoRef returns the act that a request is about. values is the submitted form, or nil.
+func undoRef(r *page.Request, values url.Values) (undo.Ref, error) {
+	seq, err := r.PathID()
+	return undo.Ref{Seq: seq, OneSave: values.Get("all_saves") == ""}, err
+}
+
 // readUndo describes the act whose event is in the path, and what undoing it would do.
 func readUndo(r *page.Request, d *UndoPage) error {
-	seq, err := r.PathID()
+	ref, err := undoRef(r, d.Values)
 	if err != nil {
 		return err
 	}
-	d.Seq, d.Return = seq, cmp.Or(r.Site.ReturnURL(d.Values.Get("return")), d.Return)
+	d.Seq, d.AllSaves = ref.Seq, !ref.OneSave
+	d.Return = cmp.Or(r.Site.ReturnURL(d.Values.Get("return")), d.Return)
 
 	return r.ReadState(func(tx *access.Scope) error {
-		p, err := undo.Read(tx, seq)
+		p, err := undo.Read(tx, ref)
 		if err != nil {
 			return err
 		}
@@ -44,10 +50,8 @@ func readUndo(r *page.Request, d *UndoPage) error {
 		if d.About, err = aboutAct(p).Text(tx, page.LangOf(r.Request)); err != nil {
 			return err
 		}
-		if p.By.Kind == attendance.UserPrincipal {
-			if d.By, err = page.NamesOf(tx)(p.By.ID); err != nil {
-				return err
-			}
+		if err := addAuthors(tx, p, d); err != nil {
+			return err
 		}
 
 		for _, m := range p.Closed {
@@ -58,18 +62,38 @@ func readUndo(r *page.Request, d *UndoPage) error {
 	})
 }
 
+// addAuthors names the users who made the act.
+func addAuthors(tx *access.Scope, p undo.Plan, d *UndoPage) error {
+	authors, atWork, err := undo.Authors(tx, p.Act)
+	if err != nil {
+		return err
+	}
+	for _, id := range authors {
+		name, err := page.NamesOf(tx)(id)
+		if err != nil {
+			return err
+		}
+		d.By = append(d.By, name)
+		if slices.Contains(atWork, id) {
+			d.AtWork = append(d.AtWork, name)
+		}
+	}
+	return nil
+}
+
 // countSubjects returns the number of people and groups that an undo changes. A leaver who returns both to the school
-// and to her class counts once. A change that names no person, as that of a group, counts by itself.
+// and to her class counts once. A change that names no person, as that of a group, counts by itself. A roll call that
+// only returns to an earlier save counts if nothing else changes.
 func countSubjects(p undo.Plan) (n int) {
 	seen := make(map[uint64]bool)
 	for _, c := range p.Changes {
-		if c.Stays || c.UserID != 0 && seen[c.UserID] {
+		if c.Stays || c.UserID != 0 && seen[c.UserID] || c.What == undo.RollCall && !c.Deletes {
 			continue
 		}
 		seen[c.UserID] = true
 		n++
 	}
-	return n
+	return max(n, min(p.Reverted(), 1))
 }
 
 // aboutAct returns the people, the group and the days that an act is about. It names the people only if there are few.
@@ -81,16 +105,25 @@ func aboutAct(p undo.Plan) page.Details {
 	return d
 }
 
+// namedDeletions are the subjects whose deletion has a sentence of its own.
+var namedDeletions = []undo.What{undo.RollCall, undo.Note, undo.Correction}
+
 // addUndoLines counts the people or groups of each kind of change, and names those whose changes stay.
 func addUndoLines(tx *access.Scope, p undo.Plan, d *UndoPage) error {
 	for _, what := range undo.Whats {
 		reverted, stays := UndoLine{What: string(what)}, UndoLine{What: string(what)}
+		deleted := UndoLine{What: string(what), Deletes: true}
 		seen := make(map[undo.Change]bool)
 		for _, c := range p.Changes {
+			c.Deletes = c.Deletes && slices.Contains(namedDeletions, what)
 			if c.What != what || seen[c] && c.UserID != 0 {
 				continue
 			}
 			seen[c] = true
+			if c.Deletes {
+				deleted.Count++
+				continue
+			}
 			if !c.Stays {
 				reverted.Count++
 				continue
@@ -102,6 +135,9 @@ func addUndoLines(tx *access.Scope, p undo.Plan, d *UndoPage) error {
 			stays.Count, stays.Names = stays.Count+1, append(stays.Names, name)
 		}
 
+		if deleted.Count > 0 {
+			d.Reverts = append(d.Reverts, deleted)
+		}
 		if reverted.Count > 0 {
 			d.Reverts = append(d.Reverts, reverted)
 		}
@@ -134,7 +170,7 @@ func nameInUndo(tx *access.Scope, c undo.Change) (string, error) {
 
 // undoAct undoes an act, unless its plan must be confirmed first.
 func undoAct(r *page.Request, in *page.Form, d *UndoPage) (page.Next, error) {
-	seq, err := r.PathID()
+	ref, err := undoRef(r, in.Values)
 	if err != nil {
 		return nil, err
 	}
@@ -144,20 +180,20 @@ func undoAct(r *page.Request, in *page.Form, d *UndoPage) (page.Next, error) {
 		d.Values = in.Values
 	}
 
-	p, err := undo.Prepare(r.Context(), r.Caller, seq)
+	p, err := undo.Prepare(r.Context(), r.Caller, ref)
 	if err != nil {
 		return nil, err
 	}
 	if !isConfirmed && !p.IsSmall() && !p.IsUndone() {
 		return page.Stay(http.StatusOK), nil
 	}
-	request := undo.Request{Seq: seq, Reason: in.Get("reason")}
+	request := undo.Request{Ref: ref, Reason: in.Get("reason")}
 	if err := p.Check(request); err != nil {
 		return nil, err
 	}
 
 	task := bulk.UndoTask(in.KeyFor("undo"), request, p)
-	then, err := page.Submit(r, in, d, paths.WithID(paths.Undo, seq), task, concludeUndo)
+	then, err := page.Submit(r, in, d, paths.WithID(paths.Undo, ref.Seq), task, concludeUndo)
 	if err != nil {
 		return nil, err
 	}

@@ -39,12 +39,12 @@ func TestUndoPageAsksOnlyAboutManyPeople(t *testing.T) {
 	const back = "return=%2Fgroups%2F1%2Froll-call%3Fdate%3D2026-11-23"
 	asked := s.Form(world.TeacherID, call, back, http.StatusOK)
 	world.WantParts(t, string(asked.Bytes), `name="return" value="/groups/1/roll-call?date=2026-11-23"`)
-	s.WantWords(world.TeacherID, call, "The roll counts as not taken.", "The leave of 1 person is as before.")
+	s.WantWords(world.TeacherID, call, "The roll counts as not taken.", "note of 1 person is deleted")
 	s.WantDayMarks(world.AniID, world.Monday, "sick")
 
 	confirmed := s.Form(world.TeacherID, call, back+"&confirmed=true", http.StatusSeeOther)
 	world.WantParts(t, confirmed.Header.Get("Location"), "/groups/1/roll-call?date=2026-11-23&did=undone")
 	s.WantDayMarks(world.AniID, world.Monday, "unknown")
 	s.WantWords(world.TeacherID, call, "This is already undone.")
-	s.WantWords(world.AdminID, "/admin/audit", "undid a roll call", "undid an entry")
+	s.WantWords(world.AdminID, "/admin/audit", "undid a save of a roll call", "undid an entry")
 }

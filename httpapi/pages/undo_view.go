@@ -9,11 +9,14 @@ import (
 // UndoPage shows what undoing an act will do, and asks for the confirmation.
 type UndoPage struct {
 	ui.Inputs
-	Seq   uint64 // any event of the act
-	Kind  string // such as "import"
-	About string // the person, the group and the days of the act; may be ""
-	By    string // name of its author; may be ""
+	Seq   uint64   // any event of the act
+	Kind  string   // such as "import"
+	About string   // the person, the group and the days of the act; may be ""
+	By    []string // names of its authors
 	At    time.Time
+
+	AllSaves bool     // see [ui.Undo]
+	AtWork   []string // names of the authors whom a save has marked present, which stays
 
 	IsUndone bool
 	Changes  int // number of people and groups that the undo changes
@@ -24,7 +27,8 @@ type UndoPage struct {
 
 // UndoLine summarizes the changes of one kind.
 type UndoLine struct {
-	What  string   // selects the text
-	Count int      // number of people or groups
-	Names []string // set only for changes that stay; "" for a person without a name that the viewer may see
+	What    string   // selects the text
+	Deletes bool     // the undo deletes them, instead of restoring an earlier version
+	Count   int      // number of people or groups
+	Names   []string // set only for changes that stay; "" for a person without a name that the viewer may see
 }

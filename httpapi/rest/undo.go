@@ -27,6 +27,9 @@ func (a *API) undoRoutes() []auth.Route {
 	}
 }
 
+// oneSaveParam is the query parameter that sets [undo.Ref.OneSave].
+const oneSaveParam = "one_save"
+
 type undoJSON struct {
 	Act       uint64            `json:"act"`
 	Kind      string            `json:"kind"`
@@ -42,6 +45,7 @@ type undoChangeJSON struct {
 	UserID  uint64    `json:"user_id,omitempty"`
 	GroupID uint64    `json:"group_id,omitempty"`
 	Stays   bool      `json:"stays"`
+	Deletes bool      `json:"deletes,omitempty"`
 }
 
 type closedMonthJSON struct {
@@ -65,8 +69,8 @@ func jsonUndo(p undo.Plan) undoJSON {
 
 // getUndo sends what undoing an act would do.
 func getUndo(r *auth.Request) error {
-	q := r.FreshQuery()
-	how := q.Fresh()
+	q := r.FreshQuery(oneSaveParam)
+	how, oneSave := q.Fresh(), q.Flag(oneSaveParam)
 	if err := q.Done(); err != nil {
 		return err
 	}
@@ -74,7 +78,7 @@ func getUndo(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	return sendUndo(r, how, seq)
+	return sendUndo(r, how, undo.Ref{Seq: seq, OneSave: oneSave})
 }
 
 // sendUndoResult sends the state of the act that a bulk job has undone, or the problem that has stopped the job.
@@ -89,13 +93,13 @@ func (a *API) sendUndoResult(r *auth.Request, job string) error {
 	if outcome.Err != nil {
 		return outcome.Err
 	}
-	return sendUndo(r, cluster.Read{MinIndex: r.Caller.Trace().Index}, outcome.Act)
+	return sendUndo(r, cluster.Read{MinIndex: r.Caller.Trace().Index}, undo.Ref{Seq: outcome.Act})
 }
 
-func sendUndo(r *auth.Request, how cluster.Read, seq uint64) error {
+func sendUndo(r *auth.Request, how cluster.Read, ref undo.Ref) error {
 	var p undo.Plan
 	if _, err := r.Read(how, func(s *access.Scope) (err error) {
-		p, err = undo.Read(s, seq)
+		p, err = undo.Read(s, ref)
 		return err
 	}); err != nil {
 		return err
@@ -113,7 +117,7 @@ func (a *API) postUndo(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	p, err := undo.Prepare(r.Context(), r.Caller, request.Seq)
+	p, err := undo.Prepare(r.Context(), r.Caller, request.Ref)
 	if err != nil {
 		return err
 	}
@@ -137,8 +141,13 @@ func (a *API) postUndo(r *auth.Request) error {
 	return a.sendStarted(r, job)
 }
 
-// readUndo reads the path and the optional body.
+// readUndo reads the path, the query and the optional body.
 func readUndo(r *auth.Request) (request undo.Request, err error) {
+	q := r.Query(oneSaveParam)
+	request.OneSave = q.Flag(oneSaveParam)
+	if err := q.Done(); err != nil {
+		return undo.Request{}, err
+	}
 	request.Seq, err = r.PathNumber("seq")
 	if err == nil && r.HTTP.ContentLength != 0 {
 		request.Reason, err = undo.ReadReason(r.ReadJSON())

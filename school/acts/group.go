@@ -1,7 +1,6 @@
 package acts
 
 import (
-	"cmp"
 	"fmt"
 	"iter"
 	"slices"
@@ -35,8 +34,8 @@ const (
 // command is a decision event with the earlier events that the same command produced.
 type command struct {
 	attendance.Event
-	parts []attendance.Event // newest first
-	named store.NamedCommand // zero unless the command carries the name of its act
+	parts  []attendance.Event // newest first
+	stored store.Command
 }
 
 // act contains the commands of one request, job or batch of messages.
@@ -99,8 +98,8 @@ type series struct {
 func seriesOf(c command) series {
 	// A named act and the steps of an undo may continue on another node, and at any later time.
 	e := c.Event
-	if c.named.Act != 0 {
-		return series{name: fmt.Sprint("act ", c.named.Act), pause: anyPause}
+	if c.stored.Act != 0 {
+		return series{name: fmt.Sprint("act ", c.stored.Act), pause: anyPause}
 	}
 	if step, isUndo := e.Detail.(attendance.UndoStep); isUndo {
 		return series{sender{principal: e.Principal}, fmt.Sprint("undo ", step.Act), anyPause}
@@ -111,7 +110,7 @@ func seriesOf(c command) series {
 	if n, ok := contentOf(e).(attendance.Notice); ok && e.Principal.Kind == attendance.SystemPrincipal {
 		return series{name: fmt.Sprint("messages ", n.Day, n.Session, n.Type()), pause: longPause}
 	}
-	if isOfTimeCorrection(e) {
+	if e.IsOfTimeCorrection() {
 		return series{name: "shift", pause: longPause}
 	}
 	if isAcceptedLine(e) {
@@ -189,52 +188,6 @@ func familyOf(e attendance.Event, part string) string {
 	return ""
 }
 
-// causes reports whether e is one more part of the command. e must directly precede the command's known events.
-func (c *command) causes(e attendance.Event) bool {
-	if c.named.Act != 0 {
-		return e.Seq >= c.named.First
-	}
-	if step, isUndo := c.Detail.(attendance.UndoStep); isUndo {
-		return e.Seq >= step.First
-	}
-
-	// A part has no key of its own, and comes from the same Raft entry as its decision.
-	if e.Key != "" || e.Index != c.Index {
-		return false
-	}
-	// A time correction decides check-ins again, and their events keep the original sender.
-	if isOfTimeCorrection(c.Event) {
-		return e.Type != attendance.AuditNoted
-	}
-	if senderOf(e) != senderOf(c.Event) {
-		return false
-	}
-
-	// A roll call or a lesson also stores the marks and the leave of single pupils. Leave for a group stores one note
-	// for each person. A decision about some days of a request stores its other days.
-	part := contentOf(e)
-	switch decided := contentOf(c.Event).(type) {
-	case attendance.RollCall, attendance.Lesson:
-		kinds := []attendance.FactKind{attendance.ObservationFact, attendance.NoteFact, attendance.CorrectionFact}
-		return part != nil && slices.Contains(kinds, part.Kind())
-	case attendance.Note:
-		n, _ := part.(attendance.Note)
-		isRest := n.PartOf != 0 && e.Type == attendance.FactCreated && c.Type == attendance.FactUpdated
-		return isRest || (n.Batch != 0 && n.Batch == decided.Batch)
-	}
-
-	switch c.Type {
-	case attendance.MembershipSet, attendance.Promoted, attendance.PromotionUndone:
-		_, isLastDay := e.Detail.(attendance.UserChange)
-		return e.Type == attendance.GroupUpdated || isLastDay
-	case attendance.AuditNoted: // The replacement of a group's links or cards ends with an audit note.
-		_, isLink := part.(attendance.Link)
-		return noteOf(c.Event).Holders().Group != 0 && (isLink || e.Type == attendance.UserUpdated)
-	default: // The end of an administrator's sessions revokes the API tokens.
-		return e.Type == attendance.TokenRevoked
-	}
-}
-
 // announces reports whether e is the audit note that a request has written before step. For example, "accept all
 // reviews" precedes the decision of each review, which is a check-in that needs a person's approval. The step may be a
 // refusal, if another request was faster.
@@ -269,15 +222,28 @@ type grouper struct {
 }
 
 // add adds the next older event: as a part of the last command, as a command of an existing act, or as a new act.
-func (g *grouper) add(e attendance.Event, named store.NamedCommand) {
-	if g.current != nil && g.current.oldest().causes(e) {
+func (g *grouper) add(tx *store.ReadTx, seq uint64) error {
+	e, err := tx.Event(seq)
+	if err != nil {
+		return err
+	}
+	if g.current != nil && g.current.oldest().stored.HasPart(e) {
 		c := g.current.oldest()
 		c.parts = append(c.parts, e)
-		return
+		return nil
 	}
 
-	c := command{Event: e, named: named}
-	s := seriesOf(c)
+	stored, err := tx.CommandEndingWith(e)
+	if err != nil {
+		return err
+	}
+	g.addCommand(command{Event: e, stored: stored})
+	return nil
+}
+
+// addCommand adds the next older command to its act, which may be new.
+func (g *grouper) addCommand(c command) {
+	e, s := c.Event, seriesOf(c)
 	g.current = g.find(e, s)
 	if g.current == nil {
 		g.current = &act{series: s}
@@ -285,7 +251,7 @@ func (g *grouper) add(e attendance.Event, named store.NamedCommand) {
 	}
 	g.current.commands = append(g.current.commands, c)
 
-	if s == (series{}) || startsTimeCorrection(e) { // The act begins here.
+	if s == (series{}) || e.StartsTimeCorrection() { // The act begins here.
 		g.current.series = series{}
 		return
 	}
@@ -354,13 +320,10 @@ func actsUpTo(tx *store.ReadTx, last uint64) iter.Seq2[*act, error] {
 		g := grouper{open: make(map[series]*act), stepped: make(map[sender]*act)}
 		m := tx.Meta()
 		for seq := min(last+maxSeqGap, m.Seq); seq >= max(m.FirstSeq, 1); seq-- {
-			e, errEvent := tx.Event(seq)
-			named, err := tx.NamedCommandOf(seq)
-			if err := cmp.Or(errEvent, err); err != nil {
+			if err := g.add(tx, seq); err != nil {
 				yield(nil, err)
 				return
 			}
-			g.add(e, named)
 
 			for a := g.take(seq - 1); a != nil; a = g.take(seq - 1) {
 				if a.newest().Seq <= last && !yield(a, nil) {

@@ -128,18 +128,6 @@ func isAcceptedLine(e attendance.Event) bool {
 	return isCheckIn(e) && tap.ByBadge() && e.Key == "" && e.Principal.Kind == attendance.UserPrincipal
 }
 
-// isOfTimeCorrection reports whether an event is a step in the correction of a wrong clock.
-func isOfTimeCorrection(e attendance.Event) bool {
-	tap, _ := e.Detail.(attendance.Tap)
-	withdraws := e.Type == attendance.RecordWithdrawn && tap.CopyOf == 0
-	return startsTimeCorrection(e) || noteOf(e).Action == attendance.ShiftedAction || withdraws
-}
-
-// startsTimeCorrection reports whether an event is the audit note with which such a correction begins.
-func startsTimeCorrection(e attendance.Event) bool {
-	return strings.HasSuffix(noteOf(e).Action, ".shift_started")
-}
-
 // topicOf returns the first word of an audit note's action: "reviews" for reviews.accept_all.
 func topicOf(n attendance.AuditNote) string {
 	topic, _, _ := strings.Cut(n.Action, ".")

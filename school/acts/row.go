@@ -171,7 +171,7 @@ func (a *act) isAboutOne(users int) bool {
 	switch lead.Type {
 	case attendance.AuditNoted: // The note announces the other commands, or begins the correction of a wrong clock.
 		isOther := func(c command) bool { return c.Seq != lead.Seq && !announces(lead.Event, c.Event) }
-		return startsTimeCorrection(lead.Event) || !slices.ContainsFunc(a.commands, isOther)
+		return lead.StartsTimeCorrection() || !slices.ContainsFunc(a.commands, isOther)
 	case attendance.UserCreated: // One person was added by hand. An import would use steps.
 		return users == 1 && access.StepsOf(lead.Key) == ""
 	case attendance.GroupCreated: // A group was created, and then filled.

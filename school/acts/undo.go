@@ -44,7 +44,7 @@ func (w *writer) undoState(seq uint64) (offered uint64, isUndone bool) {
 	if !w.ok(err) {
 		return 0, false
 	}
-	if isOffered, err := undo.Offered(w.tx, seq); w.ok(err) && isOffered {
+	if isOffered, err := undo.Offered(w.tx, undo.Press(seq)); w.ok(err) && isOffered {
 		return seq, false
 	}
 	return 0, act.IsUndone()
@@ -52,7 +52,7 @@ func (w *writer) undoState(seq uint64) (offered uint64, isUndone bool) {
 
 // namedKind returns the kind of act that a command names, or 0.
 func (w *writer) namedKind(c command) attendance.ActKind {
-	if c.named.Act == 0 {
+	if c.stored.Act == 0 {
 		return 0
 	}
 	act, err := unchecked.Tx(w.tx).ActOf(c.Seq)

@@ -23,7 +23,8 @@ func TestResumedImportAndItsUndoAreOneRowEach(t *testing.T) {
 	s.want(changes, imported)
 
 	seq := s.page(Query{Kind: Changes, Limit: 1}).Rows[0].Undo
-	s.Must(undo.Run(t.Context(), s.Caller(ratna), "undo", undo.Request{Seq: seq}))
+	_, err := undo.Run(t.Context(), s.Caller(ratna), "undo", undo.Request{Seq: seq})
+	s.Must(err)
 	s.want(Query{Kind: People}, imported, "Ratna undid an import | by Ratna on 23 Nov | 60 changes")
 	rows := s.page(Query{Kind: Changes, Limit: 2}).Rows
 	if rows[0].Undo != 0 || rows[1].Undo != 0 || !rows[1].IsUndone {

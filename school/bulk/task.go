@@ -48,7 +48,11 @@ type Task struct {
 
 // UndoTask returns the task that carries out a request, whose plan is p.
 func UndoTask(key string, r undo.Request, p undo.Plan) Task {
-	return Task{Kind: UndoAct, Key: key, Undo: r, Users: p.Users()}
+	t := Task{Kind: UndoAct, Key: key, Undo: r}
+	if p.Kind != attendance.SaveAct { // A save is undone in one step, and so needs no job.
+		t.Users = p.Users()
+	}
+	return t
 }
 
 // Closing contains the arguments of [monthend.Close].

@@ -247,34 +247,21 @@ func batchBase(s *access.Scope, p attendance.Principal, key string, id uint64) (
 	return b, err
 }
 
-// decidedBatch returns a batch as it was after the event with the given seq, or zero if that event is not about a
-// batch. A batch command writes one event per note. Only the last event carries the idempotency key, so decidedBatch
-// reads backwards from that event.
+// decidedBatch returns a batch as it was after the decision with the given seq, or zero if that decision is not about a
+// batch. A batch command writes one event per note.
 func decidedBatch(tx *store.ReadTx, seq uint64) (Batch, error) {
-	decision, err := tx.Event(seq)
+	events, err := tx.EventsOf(seq)
 	if err != nil {
 		return Batch{}, err
 	}
-	last, _ := decision.Detail.(attendance.Fact)
-	id := as[attendance.Note](last.Content).Batch
-	if id == 0 {
-		return Batch{}, nil
-	}
-
-	notes := []attendance.Fact{last}
-	for seq--; seq >= tx.Meta().FirstSeq; seq-- {
-		e, err := tx.Event(seq)
-		if err != nil {
-			return Batch{}, err
-		}
+	var notes []attendance.Fact
+	for _, e := range events {
 		f, _ := e.Detail.(attendance.Fact)
-		// Stop at an event of another command: it has its own key, another Raft index, or another batch.
-		if e.Key != "" || e.Index != decision.Index || as[attendance.Note](f.Content).Batch != id {
-			break
-		}
 		notes = append(notes, f)
 	}
-	slices.Reverse(notes)
+	if as[attendance.Note](notes[len(notes)-1].Content).Batch == 0 {
+		return Batch{}, nil
+	}
 	return batchOf(notes), nil
 }
 

@@ -2,7 +2,6 @@ package register
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
@@ -83,7 +82,7 @@ func (t Answers) approveReports(ctx context.Context, c *access.Caller, key strin
 		if answer == Unknown || !row.shown.mayApprove || hasCome || isReplaced || row.hasLaterDecision(note.Code) {
 			continue
 		}
-		err := facts.ChangeNote(ctx, c, fmt.Sprint(key, ".", report.ID), report.ID, report.Seq, approved)
+		err := facts.ChangeNote(ctx, c, attendance.ApprovalKey(key, report.ID), report.ID, report.Seq, approved)
 		if err != nil {
 			return err
 		}

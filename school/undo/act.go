@@ -2,6 +2,7 @@ package undo
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
@@ -23,6 +24,15 @@ var (
 	errClosed = problem.New(problem.CodeMonthClosed, "An administrator can undo it, with a reason.")
 )
 
+// Ref addresses an act.
+type Ref struct {
+	Seq     uint64 // any event of the act
+	OneSave bool   // of a roll call, the act is only the save that has stored the event; other acts are unaffected
+}
+
+// Press returns the Ref of what one press of a button did: the act that has stored the event seq.
+func Press(seq uint64) Ref { return Ref{Seq: seq, OneSave: true} }
+
 // Act is an act with what it is about.
 type Act struct {
 	store.Act
@@ -42,10 +52,10 @@ func IsAboutOne(kind attendance.ActKind) bool {
 	return kind == attendance.EntryAct || kind == attendance.CardLinkAct
 }
 
-// Find returns the act of the event seq, or a problem unless the caller may see that act.
-func Find(s *access.Scope, seq uint64) (Act, error) {
+// Find returns an act, or a problem unless the caller may see it.
+func Find(s *access.Scope, ref Ref) (Act, error) {
 	s.MarkChecked()
-	stored, err := unchecked.Tx(s).ActOf(seq)
+	stored, err := unchecked.Tx(s).FindAct(ref.Seq, ref.OneSave)
 	if errors.Is(err, store.ErrNotFound) {
 		return Act{}, errNoAct
 	}
@@ -84,16 +94,15 @@ func Find(s *access.Scope, seq uint64) (Act, error) {
 	return act, facts.CheckView(s, f)
 }
 
-// Offered reports whether the caller gets the button that undoes the act of the event seq. It is false if the event
-// belongs to no such act, or if nothing of the act can be reverted. s must not have been widened, as by
-// [access.Scope.ToView].
+// Offered reports whether the caller gets the button that undoes an act. It is false if there is no such act, or if
+// nothing of it can be reverted. s must not have been widened, as by [access.Scope.ToView].
 //
 // It suits a list: it never plans an act that may concern the whole school.
-func Offered(s *access.Scope, seq uint64) (bool, error) {
+func Offered(s *access.Scope, ref Ref) (bool, error) {
 	if s.Viewer.Role != attendance.Admin && s.Viewer.Role != attendance.Teacher {
 		return false, nil
 	}
-	act, err := Find(s, seq)
+	act, err := Find(s, ref)
 	if err != nil || act.IsUndone() {
 		return false, ignoreRefusal(err)
 	}
@@ -167,6 +176,34 @@ func checkRollCall(s *access.Scope, call attendance.RollCall) error {
 		return err
 	}
 	return mine.NeedGroupDuring(g.ID, call.Days())
+}
+
+// Authors returns the users who made an act, in the order of their first part in it. Only a roll call can have several.
+// atWork contains those whom saving a roll call has marked present, which an undo keeps.
+func Authors(s *access.Scope, act Act) (all, atWork []uint64, _ error) {
+	add := func(users []uint64, by attendance.Principal) []uint64 {
+		if by.Kind != attendance.UserPrincipal || slices.Contains(users, by.ID) {
+			return users
+		}
+		return append(users, by.ID)
+	}
+	all = add(all, act.By)
+	if !act.Kind.IsOfRollCall() {
+		return all, nil, nil
+	}
+
+	events, err := unchecked.Tx(s).EventsOfSaves(act.Act)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, e := range events {
+		all = add(all, e.Principal)
+		f, _ := e.Detail.(attendance.Fact)
+		if o, isMark := f.Content.(attendance.Observation); isMark && o.IsOwn() && o.IsTick() {
+			atWork = add(atWork, e.Principal)
+		}
+	}
+	return all, atWork, nil
 }
 
 // contentOf returns a version of the fact that x reverts, or nil if x is about no fact.

@@ -42,14 +42,14 @@ func CardLinks(s *access.Scope, since attendance.Millis, limit int) (links []Act
 		return nil, err
 	}
 	for _, stored := range all {
-		isOffered, err := Offered(s, stored.ID)
+		isOffered, err := Offered(s, Press(stored.ID))
 		if err != nil {
 			return nil, err
 		}
 		if !isOffered {
 			continue
 		}
-		link, err := Find(s, stored.ID)
+		link, err := Find(s, Press(stored.ID))
 		if err != nil {
 			return nil, err
 		}

@@ -195,7 +195,7 @@ func (p Plan) hasOtherChanges(s *access.Scope) (bool, error) {
 
 	users := earlier.Users
 	for _, c := range p.Changes {
-		if c.Stays {
+		if c.Stays || c.What == RollCall && !c.Deletes { // The marks of a save have changes of their own.
 			continue
 		}
 		concerned := attendance.Effect{Users: []uint64{c.UserID}, Days: p.Days}
@@ -227,6 +227,9 @@ func (r *revisions) addEvent(seq uint64) error {
 	case attendance.UserChange: // Only a membership reaches back before the act.
 		effect = attendance.Effect{Users: []uint64{d.User.ID}, Days: r.since.Onwards()}
 	case attendance.Fact:
+		if d.Kind() == attendance.RollCallFact && e.Restores() { // The marks of a save have events of their own.
+			return nil
+		}
 		r.unsign(d)
 	}
 

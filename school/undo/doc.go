@@ -1,6 +1,7 @@
-// Package undo takes back an act on behalf of a caller. An act is what one press did: a roll call, an entry on a
-// person's day, leave for a group, a departure from the school, an import, a removal or the link of an unknown card.
-// The seq (sequence number) of any of its events addresses it.
+// Package undo takes back an act on behalf of a caller. An act is what one press did: a save of a roll call, an entry
+// on a person's day, leave for a group, a departure from the school, an import, a removal or the link of an unknown
+// card. All saves of a roll call together are an act, too. A [Ref] addresses an act by the seq (sequence number) of any
+// of its events.
 //
 // Package store plans what an undo reverts, and the state machine carries that out. This package checks the caller's
 // permissions, describes the plan, proposes its steps, and revises the closed months.

@@ -26,6 +26,7 @@ type Change struct {
 	UserID  uint64 // 0 for a roll call or a group, and for a person whom the caller may not see
 	GroupID uint64 // the group of a roll call, the group that is deleted, or the first to which a person returns
 	Stays   bool   // it has changed since the act, so the undo leaves it
+	Deletes bool   // the act has created this roll call, note or other fact, so the undo deletes it
 }
 
 // What is the subject of a [Change]. The values appear in the API.
@@ -62,9 +63,9 @@ var whatOfFact = map[attendance.FactKind]What{
 	attendance.EarlierTotalsFact: Totals,
 }
 
-// Read returns the plan for the act of the event seq, or a problem unless the caller may undo that act.
-func Read(s *access.Scope, seq uint64) (Plan, error) {
-	act, err := Find(s, seq)
+// Read returns the plan for an act, or a problem unless the caller may undo that act.
+func Read(s *access.Scope, ref Ref) (Plan, error) {
+	act, err := Find(s, ref)
 	if err != nil {
 		return Plan{}, err
 	}
@@ -123,6 +124,7 @@ func describe(s *access.Scope, x store.Revert) (Change, error) {
 		return Change{}, err
 	}
 	c := Change{What: what, UserID: x.UserID, GroupID: x.GroupID, Stays: x.Stays}
+	c.Deletes = x.Kind == store.FactRevert && !x.Stays && x.Before.Fact.Content == nil
 	if c.UserID == 0 || s.Sees(c.UserID) {
 		return c, nil
 	}
@@ -201,7 +203,7 @@ func (p Plan) Users() (ids []uint64) {
 // IsSmall reports whether a page may undo the act without showing the plan first: the act is about one person, all of
 // it is reverted, and no reason is needed.
 func (p Plan) IsSmall() bool {
-	if p.Kind == attendance.RollCallAct || p.Kind == attendance.ImportAct {
+	if p.Kind.IsOfRollCall() || p.Kind == attendance.ImportAct {
 		return false
 	}
 	if p.Kind == attendance.CardLinkAct && len(p.Changes) > 2 { // The card has more than one scan.

@@ -18,7 +18,7 @@ import (
 
 // Request asks to undo an act. Jobs store it as JSON.
 type Request struct {
-	Seq    uint64 // any event of the act
+	Ref
 	Reason string // required for a closed month
 }
 
@@ -29,9 +29,9 @@ func ReadReason(in *input.Body) (string, error) {
 }
 
 // Prepare is [Read] on the newest state.
-func Prepare(ctx context.Context, c *access.Caller, seq uint64) (p Plan, err error) {
+func Prepare(ctx context.Context, c *access.Caller, ref Ref) (p Plan, err error) {
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		p, err = Read(s, seq)
+		p, err = Read(s, ref)
 		return err
 	})
 	return p, err

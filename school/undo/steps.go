@@ -56,7 +56,7 @@ func (u *undoing) run(ctx context.Context) error {
 func (u *undoing) begin(ctx context.Context) error {
 	var first step
 	_, err := u.c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		u.whole, err = Read(s, u.request.Seq)
+		u.whole, err = Read(s, u.request.Ref)
 		if err != nil {
 			return err
 		}
@@ -89,7 +89,7 @@ func (u *undoing) begin(ctx context.Context) error {
 func (u *undoing) proceed(ctx context.Context) error {
 	var next step
 	_, err := u.c.Read(ctx, cluster.Read{MinIndex: u.c.Trace().Index}, func(s *access.Scope) error {
-		act, err := Find(s, u.request.Seq)
+		act, err := Find(s, u.request.Ref)
 		if err != nil {
 			return err
 		}
@@ -109,7 +109,7 @@ func (u *undoing) proceed(ctx context.Context) error {
 
 // body returns the command of each step.
 func (u *undoing) body() attendance.Undo {
-	b := attendance.Undo{Seq: u.whole.ID, Reason: u.request.Reason}
+	b := attendance.Undo{Seq: u.whole.ID, Reason: u.request.Reason, OneSave: u.whole.Kind == attendance.SaveAct}
 	if users := u.whole.Users(); len(users) == 1 {
 		b.UserID = users[0]
 	}

@@ -67,7 +67,7 @@ func (s school) callRoll() attendance.Fact {
 }
 
 func (s school) read(user, seq uint64) (undo.Plan, error) {
-	return undo.Prepare(s.T.Context(), s.Caller(user), seq)
+	return undo.Prepare(s.T.Context(), s.Caller(user), undo.Ref{Seq: seq})
 }
 
 func (s school) run(user, seq uint64, reason string) error {
@@ -81,7 +81,9 @@ func (s school) carryOut(user, seq uint64, reason string) (undo.Plan, error) {
 
 func (s school) isOffered(user, seq uint64) bool {
 	s.T.Helper()
-	is, err := schooltest.Read(s.School, user, func(tx *access.Scope) (bool, error) { return undo.Offered(tx, seq) })
+	is, err := schooltest.Read(s.School, user, func(tx *access.Scope) (bool, error) {
+		return undo.Offered(tx, undo.Ref{Seq: seq})
+	})
 	s.Must(err)
 	return is
 }
@@ -188,7 +190,7 @@ func TestPlanNamesNoPersonWhomTheCallerMayNotSee(t *testing.T) {
 	for user, named := range map[uint64]uint64{admin: ani, teacher: 0} {
 		p, err := s.read(user, batch.Seq)
 		s.Must(err)
-		want := []undo.Change{{What: undo.Note, UserID: named, Stays: true}, {What: undo.Note, UserID: budi}}
+		want := []undo.Change{{What: undo.Note, UserID: named, Stays: true}, {What: undo.Note, UserID: budi, Deletes: true}}
 		if !slices.Equal(p.Changes, want) || p.IsSmall() {
 			t.Errorf("user %d gets the changes %+v, want %+v after a confirmation", user, p.Changes, want)
 		}

@@ -40,4 +40,22 @@ func (w *writer) undos() {
 	basis.Seq = w.meta().Seq
 	w.expect(checked.Body, w.entry(checked)[0], attendance.DoneStatus, attendance.NoReason)
 	w.mustReject(admin, "", attendance.Undo{Seq: first.Seq - 1}, attendance.UnknownSeq)
+	w.undosOfSaves(pupil, today)
+}
+
+// undosOfSaves covers the undo of single saves of a roll call: one that a later save builds on, and then that save.
+func (w *writer) undosOfSaves(pupil uint64, day attendance.Day) {
+	other := w.mustDo(admin, "", put("Teman", "teman@sekolah.example", attendance.Student, true)).ID
+	group := w.mustDo(admin, "", attendance.PutGroup{Name: "Disimpan dua kali", Kind: attendance.Class}).ID
+	save := func(key string, code attendance.Code, users ...uint64) uint64 {
+		roll := attendance.PutRoll{Seq: w.meta().Seq, Reason: "roll call"}
+		roll.Call = attendance.RollCall{GroupID: group, Day: day, Session: 1, Missing: []uint64{pupil, other}}
+		for _, user := range users {
+			roll.Codes = append(roll.Codes, attendance.RollCode{UserID: user, Note: code})
+		}
+		return w.mustDo(admin, key, roll).Seq
+	}
+	first, second := save("first save", attendance.Sick, pupil, other), save("second save", attendance.Excused, pupil)
+	w.mustDo(admin, "", attendance.Undo{Seq: first, OneSave: true})
+	w.mustDo(admin, "", attendance.Undo{Seq: second, OneSave: true})
 }

@@ -15,6 +15,11 @@ var undoMutants = []mutant{
 		pkgs:  fsmTests, run: "^TestUndoOfGroupLeaveKeepsAnEditedNote$",
 	},
 	{
+		name: "undo-overwrites-save", breaks: "the undo of a save changes a pupil whom a later save has marked",
+		edits: []edit{{"store/revertsaves.go", "later[len(later)-1] < s.undoneBy", "later[len(later)-1] == 0"}},
+		pkgs:  fsmTests, run: "^TestRandomSavesAreUndoneInAnyOrder$",
+	},
+	{
 		name: "undo-new-precedence", breaks: "a restored note overrides a note that was entered after it",
 		edits: []edit{{undoRule, "typ := attendance.FactUpdated", "typ := attendance.FactUpdated; before.Seq += 9"}},
 		pkgs:  fsmTests, run: "^TestUndoOfALaterEditFreesTheEarlierOne$",

@@ -179,11 +179,11 @@ func (s *Pages) readImported(r *page.Request, job jobs.Job, result roster.Result
 		}
 
 		d.IsUndone = tx.IsUndone(result.Seq)
-		isOffered, err := undo.Offered(tx, result.Seq)
+		isOffered, err := undo.Offered(tx, undo.Press(result.Seq))
 		if err != nil || !isOffered {
 			return err
 		}
-		plan, err := undo.Read(tx, result.Seq)
+		plan, err := undo.Read(tx, undo.Press(result.Seq))
 		if err != nil {
 			return err
 		}

@@ -19,6 +19,7 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/undo"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -87,13 +88,22 @@ func readRollCall(r *page.Request, d *RollCall) (err error) {
 			return err
 		}
 		if call.IsTaken {
-			if d.Undo, err = page.UndoButton(tx, call.Seq, "call.undo"); err != nil {
+			if d.Undo, err = undoAllButton(tx, call); err != nil {
 				return err
 			}
 		}
 		call, d.Parts = chooseRollPart(call, part, sent)
 		return Fill(tx, call, sent, ticksAll, d)
 	})
+}
+
+// undoAllButton returns the button that undoes all saves of a roll call, or zero if the caller may not do that.
+func undoAllButton(tx *access.Scope, call register.RollCall) (ui.Undo, error) {
+	isOffered, err := undo.Offered(tx, undo.Ref{Seq: call.Seq})
+	if err != nil || !isOffered {
+		return ui.Undo{}, err
+	}
+	return ui.Undo{Seq: call.Seq, AllSaves: true, Label: "call.undo"}, nil
 }
 
 // Fill fills the form. Pupils whom a guardian has reported sick or on leave come first.
@@ -472,5 +482,6 @@ func cameButton(r *page.Request, in *page.Form, _ *page.NoView) (page.Next, erro
 		Changes: map[uint64]register.Change{user: {Answer: register.Came}}, TakenAt: attendance.Millis(takenAt),
 	}
 	_, err = register.TakeRollCall(r.Context(), r.Caller, in.Key, t)
-	return schoolday.AfterButton(back, "called").Naming(page.Details{User: user, Group: group, Days: day.Only()}), err
+	saved := page.Details{User: user, Group: group, Days: day.Only()}
+	return schoolday.AfterButton(back, "called").Naming(saved).Undoable(in.Key), err
 }

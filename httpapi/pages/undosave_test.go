@@ -1,0 +1,122 @@
+package pages_test
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/tests/http/world"
+)
+
+// saveRoll saves a form, and returns the address of the button "Undo" in its success message.
+func saveRoll(f world.RollForm) string {
+	f.T.Helper()
+	saved := f.Form(f.Who, world.RollOfClass, f.Sure().Values.Encode(), http.StatusSeeOther)
+	_, button, ok := strings.Cut(f.WantPage(f.Follow(f.Who, saved), http.StatusOK), `action="/undo/`)
+	if !ok {
+		f.T.Fatal("the success message has no button Undo")
+	}
+	seq, _, _ := strings.Cut(button, `"`)
+	return "/undo/" + seq
+}
+
+func confirmUndo(s world.School, who int, path string) {
+	s.T.Helper()
+	s.Form(who, path, "confirmed=true", http.StatusSeeOther)
+}
+
+// newTakenRoll returns a school whose teacher has marked Ani and Citra present, and Budi sick.
+func newTakenRoll(t *testing.T) (s world.School, undo string) {
+	s = world.NewSchoolByRoll(t)
+	undo = saveRoll(s.OpenRoll(world.TeacherID, world.RollOfClass).All().Set(world.BudiID, "sick"))
+	s.SetClock(world.Monday, "07:25")
+	return s, undo
+}
+
+func TestUndoOfASecondSaveKeepsTheFirst(t *testing.T) {
+	t.Parallel()
+	s, _ := newTakenRoll(t)
+	s.SetClock(world.Tuesday, "09:00")
+	before, call := s.DayMarks("group_id=1&date="+world.Monday), s.Page(world.AdminID, "/api/v1/roll-calls/1")
+
+	form := s.OpenRoll(world.AdminID, world.RollOfClass+"?date="+world.Monday)
+	undo := saveRoll(form.Set(world.AniID, "excused").Set(world.BudiID, "present").Set(world.CitraID, "never"))
+	s.WantWords(world.AdminID, undo, "Undo one save of the roll call", "The other saves of this roll call stay.",
+		"The sick or leave note of 1 person is deleted", "The leave of 1 person returns to its earlier state.",
+		"Undo 3 changes")
+
+	confirmUndo(s, world.AdminID, undo)
+	s.WantClass(world.Monday, before)
+	if got := s.Page(world.AdminID, "/api/v1/roll-calls/1"); got != call {
+		t.Errorf("the roll call is %s, want %s", got, call)
+	}
+	s.WantWords(world.AdminID, undo, "This is already undone.")
+	s.WantWords(world.AdminID, "/admin/audit", "undid a save of a roll call")
+}
+
+func TestUndoOfAnEarlierSaveNamesWhatALaterOneChanged(t *testing.T) {
+	t.Parallel()
+	s, first := newTakenRoll(t)
+	second := saveRoll(s.OpenRoll(world.AdminID, world.RollOfClass).Set(world.CitraID, "excused"))
+
+	s.WantWords(world.TeacherID, first, "Citra", "what was changed since stays", "Undo 2 changes")
+	confirmUndo(s, world.TeacherID, first)
+	s.WantDayMarks(world.AniID, world.Monday, "not_yet")
+	s.WantDayMarks(world.BudiID, world.Monday, "not_yet")
+	s.WantDayMarks(world.CitraID, world.Monday, "excused")
+
+	s.WantWords(world.TeacherID, second, "The roll counts as not taken.")
+	confirmUndo(s, world.TeacherID, second)
+	s.WantDayMarks(world.CitraID, world.Monday, "not_yet")
+	s.WantCount("notes", 0)
+}
+
+func TestUndoOfASaveReopensTheReportsThatItApproved(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchoolByRoll(t)
+	s.ReportSick(world.BudiID, 1)
+	undo := saveRoll(s.OpenRoll(world.TeacherID, world.RollOfClass).All())
+	s.WantDayMarks(world.BudiID, world.Monday, "sick")
+
+	confirmUndo(s, world.TeacherID, undo)
+	if state := s.Must(world.TeacherID, "GET /notes/1", "").At("state"); state != "requested" {
+		t.Errorf("the report is %v", state)
+	}
+}
+
+func TestUndoOfAWholeRollCallNamesAllItsAuthors(t *testing.T) {
+	t.Parallel()
+	s, _ := newTakenRoll(t)
+	last := saveRoll(s.OpenRoll(world.AdminID, world.RollOfClass).Set(world.CitraID, "excused"))
+
+	asked := world.WordsOf(string(s.Form(world.TeacherID, last+"?lang=en", "all_saves=true", http.StatusOK).Bytes))
+	world.WantParts(t, asked, "· Guru, Admin", "The roll counts as not taken.", "notes of 2 people are deleted")
+	s.UndoIn(world.TeacherID, s.Page(world.TeacherID, world.RollOfClass))
+	s.WantCount("notes", 0)
+	s.WantAni(world.Monday, "not_yet")
+}
+
+func TestAPIUndoesAllSavesUnlessItAsksForOne(t *testing.T) {
+	t.Parallel()
+	s, _ := newTakenRoll(t)
+	excuse := func() string {
+		const body = `{"group_id":1,"date":"2026-11-23","marks":[{"user_id":3,"code":"excused"}]}`
+		return fmt.Sprint("/events/", s.Must(world.AdminID, "POST /roll-calls", body).At("seq"), "/undo")
+	}
+
+	one := excuse() + "?one_save=true"
+	for _, method := range []string{"GET ", "POST ", "POST "} {
+		if kind := s.Must(world.AdminID, method+one, "").At("kind"); kind != "roll_call_save" {
+			t.Errorf("%s%s has the kind %v", method, one, kind)
+		}
+	}
+	s.WantAni(world.Monday, "present")
+
+	all := excuse()
+	s.Want(s.Send(world.AdminID, "POST "+all+"?one_save=yes", ""), http.StatusBadRequest, "invalid_query")
+	if kind := s.Must(world.AdminID, "POST "+all, "").At("kind"); kind != "roll_call" {
+		t.Errorf("the undo has the kind %v", kind)
+	}
+	s.WantAni(world.Monday, "not_yet")
+}
