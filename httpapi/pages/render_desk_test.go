@@ -160,7 +160,8 @@ func deskPages() map[string]any {
 				},
 				{
 					CheckIn: &person.DayCheckIn{Kind: "in", IsByHand: true}, End: &person.Stamp{By: bad},
-					Undo: ui.Undo{Seq: 1},
+					Ending: "undone",
+					Undo:   ui.Undo{Seq: 1},
 				},
 				{
 					Sighting: &person.Sighting{

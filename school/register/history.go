@@ -27,9 +27,20 @@ type Entry struct {
 	Before, After attendance.Code
 
 	// End is the event that edited, deleted or undid the entry. It is zero while the entry applies.
-	End      Stamp
-	IsEdited bool // End has stored a later version
+	End    Stamp
+	Ending Ending // what End has done
 }
+
+// Ending is the way in which an entry has ceased to apply. The values select texts.
+type Ending string
+
+// The endings.
+const (
+	Edited   Ending = "edited"   // a later version applies
+	Replaced Ending = "replaced" // a later save of a roll call or a lesson has superseded a mark
+	Deleted  Ending = "deleted"
+	Undone   Ending = "undone"
+)
 
 // Stamp identifies an event with its time and its author. At and By are zero if the event has expired.
 type Stamp struct {
@@ -192,6 +203,9 @@ func (h *history) addEnded() error {
 	}
 	for _, x := range all {
 		e := Entry{End: Stamp{Seq: x.By.Seq, At: x.By.At, By: x.By.Principal}}
+		if e.Ending, err = h.endingOf(x); err != nil {
+			return err
+		}
 		switch d := x.Entry.Detail.(type) {
 		case attendance.Tap:
 			e.CheckIn = attendance.Sighting{Seq: x.Entry.Seq, Kind: d.Kind, At: d.At}
@@ -199,7 +213,7 @@ func (h *history) addEnded() error {
 				err = h.addCheckIn(e)
 			}
 		case attendance.Fact:
-			e.Fact, e.IsEdited = d, x.By.Type == attendance.FactUpdated && !x.By.Restores()
+			e.Fact = d
 			if h.isAbout(d) {
 				err = h.addFact(e)
 			}
@@ -209,6 +223,22 @@ func (h *history) addEnded() error {
 		}
 	}
 	return nil
+}
+
+// endingOf returns what the command that has ended an entry did to it.
+func (h *history) endingOf(x store.Ended) (Ending, error) {
+	decision, err := h.tx.DecisionOf(x.By.Seq)
+	switch {
+	case err != nil:
+		return "", err
+	case decision.Type == attendance.ActUndone:
+		return Undone, nil
+	case x.By.Type == attendance.FactUpdated:
+		return Edited, nil
+	case decision.Type == attendance.FactDeleted:
+		return Deleted, nil
+	}
+	return Replaced, nil
 }
 
 // wouldCount reports whether a withdrawn check-in would belong to the day.

@@ -83,6 +83,7 @@ func ofOutcomes(s *source) map[string]values {
 	direct := s.from(pages, "Done()", "afterLesson()").but("enrolled")
 	notes := s.from(rules, "noteStateNames").after("note_")
 	return map[string]values{
+		"happened.end.*": s.from("school/register", "Ending").but("edited"),
 		"undo.heading.*": s.from(rules, "actNames"),
 		"undo.deletes.*": s.among("school/undo", "roll_call note correction"),
 		"undo.reverts.*": s.from("school/undo", "What"),

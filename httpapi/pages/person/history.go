@@ -73,8 +73,8 @@ func (h happenings) row(e register.Entry) (row Happening, err error) {
 	if row.Stamp, err = h.stamp(e.Stamp); err != nil {
 		return row, err
 	}
-	row.IsEdited = e.IsEdited
-	if e.End.Seq != 0 && !e.IsEdited {
+	row.IsEdited, row.Ending = e.Ending == register.Edited, string(e.Ending)
+	if e.End.Seq != 0 && !row.IsEdited {
 		end, err := h.stamp(e.End)
 		if err != nil {
 			return row, err

@@ -52,7 +52,7 @@ func TestDayKeepsEditedAndDeletedEntries(t *testing.T) {
 
 	s.WantHappenings(world.TeacherID, world.AnisMonday,
 		"06:58 Sick · awaiting a decision Ani · 23 Nov 2026 · flu · changed later",
-		"07:00 Sick · approved Guru · 23 Nov 2026 · flu Undone · 09:00 · Admin",
+		"07:00 Sick · approved Guru · 23 Nov 2026 · flu Deleted · 09:00 · Admin",
 	)
 	s.WantHappenings(world.TeacherID, "/people/3/days/"+world.Tuesday)
 }
@@ -62,7 +62,22 @@ func TestDayKeepsTheMarkOfADeletedLesson(t *testing.T) {
 	s := world.NewLessonSchool(t)
 	s.MustTeach(`"missing":[4]`)
 	s.Must(world.AdminID, "DELETE /lessons/1", "")
-	s.WantWords(world.AdminID, "/people/4/days/"+world.Monday, "A lesson: Missed Guru 7 · X-1 Undone")
+	s.WantWords(world.AdminID, "/people/4/days/"+world.Monday, "A lesson: Missed Guru 7 · X-1 Deleted")
+}
+
+func TestDayCallsAMarkReplacedUnlessItWasUndone(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchoolByRoll(t)
+	offline := s.OpenRoll(world.TeacherID, world.RollOfClass).All().TakenAt("07:20")
+	s.SetClock(world.Monday, "07:41")
+	s.OpenRoll(world.AdminID, world.RollOfClass).All().Save()
+	s.SetClock(world.Monday, "08:30")
+	offline.Save()
+
+	s.WantHappenings(world.TeacherID, world.AnisMonday,
+		"07:20 Present at the roll call Guru · X-1",
+		"07:41 Present at the roll call Admin · X-1 Replaced · 08:30 · Guru",
+	)
 }
 
 func TestDayKeepsTheLeaveOfOtherDaysApart(t *testing.T) {

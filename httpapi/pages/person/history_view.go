@@ -17,9 +17,10 @@ type Happening struct {
 	Note       *schoolday.Note
 	Correction *Correction
 
-	// End is the time and the author of the undo. It is nil while the entry applies, and if IsEdited is set.
+	// End is the time and the author of what has ended the entry. It is nil while it applies, and if IsEdited is set.
 	End      *Stamp
-	IsEdited bool // a later row shows the entry's next version
+	Ending   string // such as "undone" or "replaced"
+	IsEdited bool   // a later row shows the entry's next version
 
 	Undo ui.Undo
 }
