@@ -23,6 +23,8 @@ type Form struct {
 	HasPhoto bool
 	// Overlap is the question that a leave sheet asks before it saves. It may be nil.
 	Overlap *Overlap
+	// Overruling is the question that the form for the end of a leave asks before it saves. It may be nil.
+	Overruling *Overruling
 
 	// NextStep is the next step of the setup checklist, which is suggested after an action has succeeded. It may be
 	// nil.

@@ -32,3 +32,11 @@ type Overlap struct {
 	// Confirmation is the value of the checkbox that answers the question.
 	Confirmation string
 }
+
+// Overruling is the question whether leave may replace the codes of days that the person has attended.
+type Overruling struct {
+	Days []CoveredDays // with their present codes, and without a State
+	Code Code          // what they become
+	// Confirmation is the value of the hidden field with which the next press of Save answers the question.
+	Confirmation string
+}

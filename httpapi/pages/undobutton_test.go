@@ -94,6 +94,42 @@ func TestRollCallIsUndoneOnItsResultAndLater(t *testing.T) {
 	s.WantWords(world.TeacherID, world.AnisMonday, "Missed at the roll call Guru · X-1 Undone · 24 Nov, 09:00 · Guru")
 }
 
+func TestUndoneNoteOffersNoPhoto(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchool(t)
+	saved := s.Form(world.TeacherID, world.AnisMonday+"/notes", world.Tiles("sick", world.Monday), http.StatusSeeOther)
+	page := s.WantPage(s.Follow(world.TeacherID, saved), http.StatusOK, "/notes/1/photo")
+	_, button, _ := strings.Cut(page, `action="/undo/`)
+	seq, _, _ := strings.Cut(button, `"`)
+
+	undone := s.Do(world.TeacherID, "POST", "/undo/"+seq, "",
+		"Content-Type", world.FormMedia, "Referer", saved.Header.Get("Location"))
+	world.WantParts(t, undone.Header.Get("Location"), world.AnisMonday+"?did=undone")
+	world.WantAbsent(t, s.WantPage(s.Follow(world.TeacherID, undone), http.StatusOK), "/notes/1/photo")
+}
+
+func TestExtendedNoteAsksBeforeItReplacesAPresentMark(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchoolByRoll(t)
+	s.Must(world.AdminID, "POST /notes", `{"user_id":3,"code":"sick","first":"2026-11-19","last":"2026-11-20"}`)
+	s.OpenRoll(world.TeacherID, world.RollOfClass).All().Save()
+	const path = "/people/3/days/" + world.LastFriday + "/notes/end"
+	const form = "form=end-1&id=1&seq=999&past_since=2026-11-19&last=" + world.Monday
+
+	asked := string(s.Form(world.TeacherID, path+"?lang=en", form+"&confirmed=other", http.StatusOK).Bytes)
+	const confirmation = world.Monday + "." + world.Monday + ".1"
+	world.WantParts(t, asked, `name="confirmed" value="`+confirmation+`"`)
+	world.WantParts(t, world.WordsOf(asked), "23 Nov 2026: already marked present, and will become sick.")
+	s.WantAni(world.Monday, "present")
+
+	saved := s.Form(world.TeacherID, path, form+"&confirmed="+confirmation, http.StatusSeeOther)
+	s.WantAni(world.Monday, "sick")
+	_, message, _ := strings.Cut(s.WantPage(s.Follow(world.TeacherID, saved), http.StatusOK), `class="undoable"`)
+	s.UndoIn(world.TeacherID, message)
+	s.WantAni(world.Monday, "present")
+	s.WantAni(world.LastFriday, "sick")
+}
+
 func TestGroupLeaveIsUndoneFromItsList(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)

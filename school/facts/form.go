@@ -57,6 +57,12 @@ func (f Form) Note() (attendance.Note, error) {
 	return as[attendance.Note](n), nil
 }
 
+// Changing returns a note with the fields that the form has.
+func (f Form) Changing(old attendance.Note) (attendance.Note, error) {
+	n, err := f.content(notes, old, 0)
+	return as[attendance.Note](n), err
+}
+
 // Hours returns the school hours (one session) that a form contains. The caller checks them, with [CheckFormHours].
 func (f Form) Hours() (attendance.Hours, error) {
 	in, err := f.body()

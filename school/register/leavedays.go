@@ -139,11 +139,16 @@ type AttendedSession struct {
 
 // Overruled returns the attended sessions of the last half year whose code an approved note for the whole day would
 // change. For example, a sick note overrules a teacher's present mark, but not a check-in at the gate.
-func (d LeaveDays) Overruled(code attendance.Code, reason attendance.NoteReason) (all []AttendedSession) {
-	excused := d.withNote(code, reason)
-	for day := d.past.Since; d.past.Has(day); day++ {
-		for i, m := range d.person.Result(day).Marks {
-			if m.Code.IsAttending() && excused.Result(day).Marks[i].Code == code && d.mayEnter(day) {
+func (d LeaveDays) Overruled(code attendance.Code, reason attendance.NoteReason) []AttendedSession {
+	all := overruled(d.person, d.withNote(code, reason), d.past, code)
+	return slices.DeleteFunc(all, func(s AttendedSession) bool { return !d.mayEnter(s.Day) })
+}
+
+// overruled returns the sessions on some days that a person has attended before a change, and that get a code by it.
+func overruled(before, after Person, days attendance.DayRange, code attendance.Code) (all []AttendedSession) {
+	for day := days.Since; days.Has(day); day++ {
+		for i, m := range before.Result(day).Marks {
+			if m.Code.IsAttending() && m.Code != code && after.Result(day).Marks[i].Code == code {
 				all = append(all, AttendedSession{day, uint8(i + 1), m.Code})
 			}
 		}

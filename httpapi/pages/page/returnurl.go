@@ -21,6 +21,7 @@ func (s *Site) ReturnURL(ref string) string {
 	query := u.Query()
 	query.Del("did")
 	query.Del("min_index")
+	query.Del(PhotoParam) // It belongs to the success message, and its note may be gone.
 	to := (&url.URL{Path: u.Path, RawQuery: query.Encode()}).String()
 	if len(to) > maxReturnURL {
 		return ""

@@ -2,7 +2,9 @@ package person
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
+	"net/http"
 	"net/url"
 	"slices"
 
@@ -83,7 +85,8 @@ func depart(r *page.Request, in *page.Form, _ *PersonPage) (page.Next, error) {
 	return page.Done(to, "note_saved").Naming(leave.NoteDetails(note)).Undoable(key), nil
 }
 
-// moveEnd sets the last day or the time until which a note applies.
+// moveEnd sets the last day or the time until which a note applies. If that replaces a teacher's present mark, the form
+// first stays open with a notice.
 func moveEnd(r *page.Request, in *page.Form, _ *PersonPage) (page.Next, error) {
 	id, errID := in.Number("id", 63)
 	seq, errSeq := in.Number("seq", 63)
@@ -95,8 +98,26 @@ func moveEnd(r *page.Request, in *page.Form, _ *PersonPage) (page.Next, error) {
 	}
 	end := in.Fact("last", "from", "until", "continuous")
 	key := in.KeyFor(fmt.Sprint(id))
-	then := page.Done(paths.Day, "note_end_saved").Naming(page.Details{Key: key})
-	return then, facts.ChangeNote(r.Context(), r.Caller, key, id, seq, end)
+	err := register.MoveLeaveEnd(r.Context(), r.Caller, key, id, seq, end, in.Get("confirmed"))
+	if question, ok := errors.AsType[register.OverruleError](err); ok {
+		r.Inputs.Form.Key, r.Inputs.Form.Overruling = in.Key, uiOverruling(question)
+		return page.Stay(http.StatusOK), nil
+	}
+	return page.Done(paths.Day, "note_end_saved").Naming(page.Details{Key: key}).Undoable(key), err
+}
+
+// uiOverruling converts the question for display. It joins consecutive days with the same code.
+func uiOverruling(e register.OverruleError) *ui.Overruling {
+	shown := &ui.Overruling{Code: ui.Code(e.Code.String()), Confirmation: e.Confirmation()}
+	var previous register.AttendedSession
+	for _, s := range e.Sessions {
+		if s.Day > previous.Day+1 || s.Code != previous.Code {
+			shown.Days = append(shown.Days, ui.CoveredDays{Code: ui.Code(s.Code.String()), First: s.Day.Time()})
+		}
+		shown.Days[len(shown.Days)-1].Last = s.Day.Time()
+		previous = s
+	}
+	return shown
 }
 
 // leaveForms passes the submitted values to one of the forms on a person's day. The field "form" names that form.
