@@ -42,35 +42,6 @@ var exceptions = []exception{
 	{"0.6.0", storage, goneGuardSwitch, guessableWasAllowed},
 	{"0.7.0", storage, goneGuardSwitch, guessableWasAllowed},
 	{"0.8.0", storage, goneGuardSwitch, guessableWasAllowed},
-
-	{"0.8.0", programs, `^POST /users/import is gone$`, secondImport},
-	{"0.8.0", programs, `^GET /jobs/\{\}/result: response: \.200\.body\.stopped is gone$`, secondImport},
-	{
-		"0.8.0", programs, `^PUT /machines/\{\}/address: request: \S*address has become required$`,
-		"without an address, a machine's serial number sufficed to send check-ins",
-	},
-	{
-		"0.8.0", programs, `^the page /admin/profile of the admin was text/html, is 404 `,
-		"a second page repeated the settings",
-	},
-	{
-		"0.8.0", programs, `^webhook: the header X-Hadir-Signature is gone$`,
-		"a second signature did not cover the id of a delivery",
-	},
-	{
-		"0.8.0", programs, `^GET /notices(/pupils)?: response: \S+\.(holds\[\]\.not_taken|sign|sign_at) is gone$`,
-		"the document described fields that no response contained",
-	},
-	{"0.8.0", programs, `\.(totals|sessions\[\])\.not_taken is gone$`, unknownWasWrittenAsAbsent},
-	{"0.8.0", programs, `\.sessions\[\]\.(code|kind) was absent, is unknown$`, unknownWasWrittenAsAbsent},
-	{"0.8.0", programs, `^letters of \d+: \S+\.flags had 1 items, has 0$`, unknownWasWrittenAsAbsent},
-	{"0.8.0", programs, `^\w+ table attendance_days: \.not_taken is gone$`, unknownWasWrittenAsAbsent},
-	{
-		"0.8.0", programs, `^(journal: a lesson without pupils|list lessons): \S*\.marks\[\]\.unsure is gone$`,
-		skipWasUnsure,
-	},
-	// The current binary has closed this month itself. A month that the release has closed keeps its B?.
-	{"0.8.0", programs, `^unsure marks in the closed journal: \.value was B, is $`, skipWasUnsure},
 }
 
 const yearsWereDeletedUnasked = "old school years were deleted although no administrator had chosen that"
@@ -82,12 +53,6 @@ const (
 	guessableWasAllowed = "a setting allowed guessable passwords from the internet"
 	goneGuardSwitch     = `\.guard_passwords is gone$`
 )
-
-const skipWasUnsure = "a skipped lesson was unsure if only one teacher had marked the pupil present"
-
-const unknownWasWrittenAsAbsent = `the API and SQL reported "?" as absent, with the mark not_taken`
-
-const secondImport = "POST /users/import followed other rules than POST /imports"
 
 const absentAfterRestore = "a pupil stayed absent although a restore may have lost a late arrival or a sick note"
 

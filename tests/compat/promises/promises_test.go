@@ -218,6 +218,10 @@ func (g *guard) restoreWithRelease() *site {
 	node.start(g.old, 0)
 	_, err := node.command(g.old, "restore", g.school.stored.backup)
 	node.check(err)
+	if since(g.release, "0.9.0") {
+		_, err = node.command(g.old, "confirm-restore")
+		node.check(err)
+	}
 	return node
 }
 

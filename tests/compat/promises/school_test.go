@@ -230,7 +230,7 @@ var beyondTheStory = []string{
 	"GET /demo/accounts", "POST /demo/{}/{}", "POST /demo/failing-job", // only in a demo
 	"clock.set",                        // after ten minutes with a wrong clock
 	"claim.accepted", "claim.rejected", // only for check-ins of 0.1.0, whose story has them
-	"POST /users/import", // removed after 0.8.0
+	"outage", // after a gate has been silent for minutes during arrivals; the golden logs have one
 }
 
 // checkComplete fails the test if the story has left out something that the release describes.

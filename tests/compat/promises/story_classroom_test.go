@@ -256,7 +256,7 @@ func (s *school) checkClassroomIsStored() {
 	if !since(s.release, "0.4.0") {
 		return
 	}
-	isNotTaken := func(row object) bool { return row["not_taken"] == "1" }
+	isNotTaken := func(row object) bool { return row["not_taken"] == "1" || row["code"] == "unknown" }
 	for d, tables := range s.stored.tables {
 		if !slices.ContainsFunc(tables["attendance_days"].rows, isNotTaken) {
 			s.t.Errorf("the export to %s has no day that is not taken", d)

@@ -180,7 +180,10 @@ func (g *guard) compareQueuedForm(when string, at *site) {
 	k := g.school.kept
 	g.deliverForm(when, at, at.adminBrowser(), k.queuedForm)
 
-	const want = "HSHT"
+	want := "HSHT"
+	if since(g.release, "0.9.0") { // The later form did not show the earlier answer, so both count, and she is late.
+		want = "TSHT"
+	}
 	if got := at.codesOf(k.class, k.date); got != want {
 		g.add(storage, "%s: a queued roll call gives the attendance codes %s, want %s", when, got, want)
 	}

@@ -51,7 +51,11 @@ func (s *school) signJournal() {
 			}
 		}
 	}
-	s.expect("unsure marks in the closed journal", strings.Join(unsure, " "), "B")
+	want := "B"
+	if since(s.release, "0.9.0") { // One teacher's present mark makes the skipped lesson certain.
+		want = ""
+	}
+	s.expect("unsure marks in the closed journal", strings.Join(unsure, " "), want)
 	s.sign(ofClass)
 
 	for _, file := range []struct{ name, path, rows string }{

@@ -28,6 +28,8 @@ func (s *school) operate() {
 		s.try("restore into a used cluster at "+n.ID, "POST /restore", "no backup", atNode(n),
 			withHeader(map[string]string{"Content-Type": "application/octet-stream"}))
 	}
+	s.try("confirm a school that is no copy", "POST /restore/confirm", nil)
+	s.try("skip an event of an unknown webhook", "POST /webhooks/skip", object{"name": "unknown", "seq": 1})
 	s.do("backup", "GET /backup", nil)
 
 	s.awaitExports()

@@ -82,6 +82,7 @@ func (s *school) live() {
 	s.changePeople()
 	s.changeGroups()
 	s.backdate()
+	s.takeBack()
 	s.saveRollCalls()
 	s.startMidSemester()
 	s.closeLargeClass()
