@@ -16,7 +16,7 @@ const MaxBasisIDs = 128
 // For example, a teacher's sick note for 29 January is checked while January is open. Its basis names the pupil and
 // that day. If an administrator closes January first, the note is refused, and the second check finds the closed month.
 //
-// Every basis includes the names and kinds of all groups, and the school's calendar and hours.
+// Every basis includes all groups with their memberships, the progress of all undos, and the school's calendar.
 type Basis struct {
 	Seq uint64 // the newest event that the check has seen
 

@@ -47,14 +47,8 @@ func (a *applier) changesBasis(e attendance.Event) (bool, error) {
 		return a.factChangesBasis(e.Type, d)
 	case attendance.UserChange:
 		return a.basisHasUser(d.User.ID)
-	case attendance.UndoStep: // An undone duplicate has no event of its own.
-		return a.basisHasUser(d.UserID)
-	case attendance.MembershipChange:
-		if slices.ContainsFunc(d.Users, func(user uint64) bool { return slices.Contains(a.Basis.Users, user) }) {
-			return true, nil
-		}
-		return a.Basis.Everyone || slices.Contains(a.Basis.Groups, d.GroupID), nil
-	case attendance.GroupChange, attendance.Promotion:
+	case attendance.GroupChange, attendance.MembershipChange, attendance.Promotion, attendance.UndoStep:
+		// These events do not name all that has changed, such as the class that a pupil leaves.
 		return true, nil
 	}
 	return false, nil

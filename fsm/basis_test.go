@@ -39,21 +39,20 @@ func TestCommandIsStaleIfALaterEventConcernsItsBasis(t *testing.T) {
 		other   func(attendance.Day) attendance.Body
 		isStale bool
 	}{
-		"the user's note":            {basis{Users: one}, note(2, 0), true},
-		"her note for another day":   {basis{Users: one}, note(2, 3), false},
-		"a classmate's note":         {basis{Users: one}, note(3, 0), false},
-		"a member's note":            {basis{Groups: class}, note(3, 0), true},
-		"a note in another class":    {basis{Groups: class}, note(4, 0), false},
-		"any note":                   {basis{Everyone: true}, note(4, 0), true},
-		"her class is closed":        {basis{Users: one}, closing(2), true},
-		"another class is closed":    {basis{Users: one, Groups: class}, closing(3), false},
-		"her account":                {basis{Users: one}, always(attendance.DeactivateUser{UserID: 2}), true},
-		"another account":            {basis{Users: one}, always(attendance.DeactivateUser{UserID: 4}), false},
-		"her planned move":           {basis{Users: []uint64{3}}, move, true},
-		"a classmate's planned move": {basis{Users: one}, move, false},
-		"a new group":                {basis{}, always(attendance.PutGroup{Name: "8", Kind: attendance.Class}), true},
-		"her check-in":               {basis{Users: one, CheckIns: true}, arrival, true},
-		"a check-in that is unread":  {basis{Users: one}, arrival, false},
+		"the user's note":           {basis{Users: one}, note(2, 0), true},
+		"her note for another day":  {basis{Users: one}, note(2, 3), false},
+		"a classmate's note":        {basis{Users: one}, note(3, 0), false},
+		"a member's note":           {basis{Groups: class}, note(3, 0), true},
+		"a note in another class":   {basis{Groups: class}, note(4, 0), false},
+		"any note":                  {basis{Everyone: true}, note(4, 0), true},
+		"her class is closed":       {basis{Users: one}, closing(2), true},
+		"another class is closed":   {basis{Users: one, Groups: class}, closing(3), false},
+		"her account":               {basis{Users: one}, always(attendance.DeactivateUser{UserID: 2}), true},
+		"another account":           {basis{Users: one}, always(attendance.DeactivateUser{UserID: 4}), false},
+		"a move out of the class":   {basis{Groups: class}, move, true},
+		"a new group":               {basis{}, always(attendance.PutGroup{Name: "8", Kind: attendance.Class}), true},
+		"her check-in":              {basis{Users: one, CheckIns: true}, arrival, true},
+		"a check-in that is unread": {basis{Users: one}, arrival, false},
 	} {
 		c, day := newTrip(t)
 		c.done(attendance.PutUser{Name: "Dewi", Role: attendance.Student, Active: new(true)})

@@ -302,7 +302,7 @@ func (w *writer) closing(x attendance.Closing) {
 	w.uint("revision", uint64(x.Revision))
 	w.string("fingerprint", x.Fingerprint())
 	w.time("at", x.At)
-	w.string("reason", x.Reason)
+	w.string("reason", x.OwnReason())
 }
 
 // earlierTotals writes the days that a pupil missed before hadir recorded the pupil's attendance.

@@ -203,10 +203,10 @@ func undoAct(r *page.Request, in *page.Form, d *UndoPage) (page.Next, error) {
 // concludeUndo returns to the page that has offered the undo. If that is unknown, it shows the undone act.
 func concludeUndo(r *page.Request, in *page.Form, _ *UndoPage, o bulk.Outcome) (page.Next, error) {
 	done := "undone"
-	if o.Undone.Reverted() < len(o.Undone.Changes) {
+	if o.SomeStayed {
 		done = "undone_partly"
 	}
-	if o.Undone.ID != 0 && !o.Undone.IsUndone() {
+	if o.AllStayed {
 		done = "not_undone"
 	}
 	back, err := url.Parse(cmp.Or(r.Site.ReturnURL(in.Get("return")), paths.Undo))

@@ -49,7 +49,9 @@ func (c *Caller) ChangeIf(
 	if err != nil {
 		return requireDone(key, result, err)
 	}
-	if result.Outcome.IsStale() {
+	// A roll call carries the position of its check in its body, too, and that refusal also leaves the key unused.
+	isOutdatedRoll := body.Op() == attendance.OpPutRoll && result.Outcome.Reason == attendance.FactChanged
+	if result.Outcome.IsStale() || isOutdatedRoll {
 		return cluster.Result{}, problem.NotDone(key, staleProblem())
 	}
 	c.Decided(key, result)

@@ -71,8 +71,11 @@ type Outcome struct {
 	// Undone is the plan that an UndoAct has carried out within a request. It is zero after a job.
 	Undone undo.Plan `json:"-"`
 
-	Act        uint64 // the seq that an UndoAct has named
-	SomeStayed bool   // a promotion has left out pupils who move up on another day; also valid with Err
+	Act       uint64 // the seq that an UndoAct has named
+	AllStayed bool   // an undo has reverted nothing
+	// SomeStayed means that an undo has left later changes, or that a promotion has left out pupils who move up on
+	// another day. For a promotion, it is also valid with Err.
+	SomeStayed bool
 
 	// In these two cases, nothing was closed, and Err is nil.
 	IsIncomplete bool // check-ins may be missing
@@ -99,8 +102,9 @@ func (t Task) run(ctx context.Context, c *access.Caller, random io.Reader) (o Ou
 	case CloseMonth:
 		o = t.Closing.run(ctx, c)
 	case UndoAct:
-		o.Act = t.Undo.Seq
-		o.Undone, o.Err = undo.Run(ctx, c, t.Key, t.Undo)
+		done, err := undo.Run(ctx, c, t.Key, t.Undo)
+		o = Outcome{Err: err, Undone: done, Act: t.Undo.Seq}
+		o.SomeStayed, o.AllStayed = done.Reverted() < len(done.Changes), !done.IsUndone()
 	default:
 		o.Err = fmt.Errorf("%w: unknown kind of task %q", jobs.ErrPermanent, t.Kind)
 	}

@@ -151,21 +151,26 @@ func changeBatch(
 ) (Batch, error) {
 	// Build the command from the current state. Unless the request is a retry, check the permissions, and the caller's
 	// confirmation of changes to past days.
-	var b attendance.PutBatch
+	var asked *attendance.PutBatch
+	var b attendance.PutBatch // asked, completed from the state
 	var result cluster.Result
 	var users []uint64
 	var closed []recap.Selection
-	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+	var basis *attendance.Basis
+	check := func(s *access.Scope) error {
 		s.MarkChecked() // Callers may see their own earlier decision.
 		old, err := batchBase(s, c.Principal(), key, id)
 		if err != nil {
 			return err
 		}
-		b = attendance.PutBatch{ID: id, Seq: old.Seq, Note: old.Note}
-		if err := edit(&b); err != nil {
-			return err
+		if asked == nil { // A request's body can be read only once.
+			asked = &attendance.PutBatch{ID: id, Seq: old.Seq, Note: old.Note}
+			if err := edit(asked); err != nil {
+				return err
+			}
+			asked.Seq = min(asked.Seq, old.Seq) // A higher seq could name a later version than the authorized one.
 		}
-		b.Seq = min(b.Seq, old.Seq) // a higher seq could name a later version than the one that is authorized
+		b = *asked
 
 		if result.Outcome, err = Answered(s, c, key, b); err != nil {
 			return err
@@ -178,13 +183,23 @@ func changeBatch(
 				return err
 			}
 		}
-		users, closed, err = closedForBatch(s, old, b)
+		var notes []attendance.Content
+		users, notes = notesOfBatch(old, b)
+		basis = basisOf(s, notes...)
+		if s.Viewer.Role == attendance.Admin { // Only an administrator may change closed months.
+			_, closed, err = closedMonths(s, notes...)
+		}
+		return err
+	}
+	// Propose the command, and then revise the closed months that it changes.
+	err := c.RetryStale(ctx, func() error {
+		_, err := c.Read(ctx, access.Strong, check)
+		if err != nil || result.Outcome.Replayed {
+			return err
+		}
+		result, err = c.ChangeIf(ctx, key, b, basis)
 		return err
 	})
-	// Propose the command, and then revise the closed months that it changes.
-	if err == nil && !result.Outcome.Replayed {
-		result, err = c.Change(ctx, key, b)
-	}
 	if err != nil {
 		return Batch{}, problem.NotDone(key, err)
 	}
@@ -202,6 +217,21 @@ func changeBatch(
 		return Batch{}, problem.NotDone(key, fmt.Errorf("%w: %w", cluster.ErrUnknown, err))
 	}
 	return decided, nil
+}
+
+// notesOfBatch returns the people of a command for a batch, and their notes before and after it.
+func notesOfBatch(old Batch, b attendance.PutBatch) (users []uint64, notes []attendance.Content) {
+	users = b.People()
+	for _, f := range old.Notes {
+		notes, users = append(notes, f.Content), append(users, f.Subject())
+	}
+	if b.Delete {
+		return users, notes
+	}
+	for _, user := range users {
+		notes = append(notes, b.For(user))
+	}
+	return users, notes
 }
 
 // batchReplacement returns the notes that a completed command removes and adds, so that its effect on past days can be
@@ -335,24 +365,4 @@ func checkBatch(s *access.Scope, notes []attendance.Fact, b attendance.PutBatch)
 func MayChangeBatch(s *access.Scope, id uint64, changed attendance.Note) (bool, error) {
 	notes, err := unchecked.Tx(s).Batch(id)
 	return err == nil && checkBatch(s, notes, attendance.PutBatch{Note: changed}) == nil, err
-}
-
-// closedForBatch returns the people whom a command affects, and the closed months that it may change. It returns
-// nothing unless the caller is an administrator, because only administrators may change closed months.
-func closedForBatch(
-	s *access.Scope, old Batch, b attendance.PutBatch,
-) (users []uint64, months []recap.Selection, err error) {
-	if s.Viewer.Role != attendance.Admin {
-		return nil, nil, nil
-	}
-	var all []attendance.Content
-	users = b.People()
-	for _, f := range old.Notes {
-		all, users = append(all, f.Content), append(users, f.Subject())
-	}
-	for _, user := range users {
-		all = append(all, b.For(user))
-	}
-	_, months, err = closedMonths(s, all...)
-	return users, months, err
 }

@@ -199,12 +199,12 @@ func decideWith(
 	return access.DetailOf[attendance.Fact](ctx, c, key, result)
 }
 
-// basisOf returns the basis of the check of a note or a correction, so that its month cannot be closed in between.
-// Either version may be nil. It returns nil for any other kind of fact.
-func basisOf(s *access.Scope, old, changed attendance.Content) *attendance.Basis {
+// basisOf returns the basis of the check of notes and corrections, so that their months cannot be closed in between.
+// It ignores nil and the other kinds of fact, and returns nil if nothing is left.
+func basisOf(s *access.Scope, all ...attendance.Content) *attendance.Basis {
 	var days attendance.DaySet
 	var users []uint64
-	for _, c := range []attendance.Content{old, changed} {
+	for _, c := range all {
 		switch c.(type) {
 		case attendance.Note, attendance.Correction:
 			days, users = days.With(c.Days()), append(users, c.Subject())

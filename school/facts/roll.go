@@ -19,10 +19,6 @@ import (
 //
 // A month is closed once its attendance report has been signed. A roll call must not change such a report.
 
-// maxRollAttempts limits how often PutRoll tries again after a conflicting change. If several teachers save the same
-// class at once, one of them succeeds in each round.
-const maxRollAttempts = 8
-
 // PutRoll atomically stores a roll call with its observations, corrections and notes, and returns the roll call.
 // request is the hash of the caller's request. derive returns the command for a state, and checks the caller's
 // permission to take that roll call. It is called again if another change comes first.
@@ -30,12 +26,10 @@ func PutRoll(
 	ctx context.Context, c *access.Caller, key string, request [sha256.Size]byte,
 	derive func(*access.Scope) (attendance.PutRoll, error),
 ) (call attendance.Fact, err error) {
-	for range maxRollAttempts {
+	err = c.RetryStale(ctx, func() (err error) {
 		call, err = attemptRoll(ctx, c, key, request, derive)
-		if !problem.IsCode(err, problem.Code(attendance.FactChanged.String())) {
-			break
-		}
-	}
+		return err
+	})
 	return call, err
 }
 

@@ -135,27 +135,20 @@ type revisions struct {
 	since attendance.Day // the day of the act
 }
 
-// readRevisions returns the revisions that an undo needs. last is the seq of its last step. It returns none if no step
-// has a reason, because a change in a closed month requires one.
-func readRevisions(s *access.Scope, last uint64) (recap.Cause, []recap.Selection, error) {
+// readRevisions returns the revisions that the undo of an act needs. last is the seq of its last step. A change in a
+// closed month requires a reason, so there are none unless the request or a step has one. The step about an erased
+// person stores no reason.
+func readRevisions(s *access.Scope, act store.Act, last uint64, hasReason bool) (revisions, error) {
 	decision, err := unchecked.Tx(s).Event(last)
 	if err != nil || s.Viewer.Role != attendance.Admin {
-		return recap.Cause{}, nil, err
+		return revisions{}, err
 	}
 	step, _ := decision.Detail.(attendance.UndoStep)
-	act, err := unchecked.Tx(s).ActOf(step.Act)
-	if err != nil {
-		return recap.Cause{}, nil, err
-	}
 	reason, err := unchecked.Tx(s).UndoReason(step)
-	if err != nil || reason == "" {
-		return recap.Cause{}, nil, err
+	if err != nil || reason == "" && !hasReason {
+		return revisions{}, err
 	}
-	r, err := readSteps(s, act, last)
-	if err != nil {
-		return recap.Cause{}, nil, err
-	}
-	return r.Cause, r.list(), nil
+	return readSteps(s, act, last)
 }
 
 // readSteps returns what the steps of an act's undo have changed up to the decision last.

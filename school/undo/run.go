@@ -7,12 +7,10 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -61,29 +59,11 @@ func Run(ctx context.Context, c *access.Caller, key string, r Request) (Plan, er
 	if err := u.run(ctx); err != nil {
 		return Plan{}, problem.NotDone(key, err)
 	}
-	if err := revise(ctx, c, u.last); err != nil {
+	if err := u.finish(ctx); err != nil {
 		const detail = "The act is undone. Send the request again to store the revisions of its closed months."
 		return Plan{}, problem.NotDone(key, problem.New(problem.CodePartlyDone, detail).Because(err))
 	}
 	return u.done, nil
-}
-
-// revise stores the revisions that the undo with the last step last needs, and that are not stored yet. last is 0 if
-// the undo has no step.
-func revise(ctx context.Context, c *access.Caller, last uint64) error {
-	if last == 0 {
-		return nil
-	}
-	var cause recap.Cause
-	var months []recap.Selection
-	_, err := c.Read(ctx, cluster.Read{MinIndex: c.Trace().Index}, func(s *access.Scope) (err error) {
-		cause, months, err = readRevisions(s, last)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	return recap.Revise(ctx, c, cause, months)
 }
 
 // DeleteRollCall undoes all saves of the roll call with an id.

@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -140,7 +141,8 @@ func basisOf(s *access.Scope, act Act, reverts []store.Revert) attendance.Basis 
 
 	b := s.Basis(attendance.Always()).With(slices.DeleteFunc(users, isNone), slices.DeleteFunc(groups, isNone))
 	b.Everyone = b.Everyone || act.Kind == attendance.LeaveAct // The plan omits the people who have lost their note.
-	b.CheckIns = IsAboutOne(act.Kind)
+	// A new person stays if she has checked in. The step that deletes many groups reads no check-ins.
+	b.CheckIns = IsAboutOne(act.Kind) || IsAboutAccounts(act.Kind) && !b.Everyone
 	return b
 }
 
@@ -159,8 +161,26 @@ func (u *undoing) record(ctx context.Context, checked step, result cluster.Resul
 		c.Stays = c.Stays || decided.Reverted == 0 // During an upgrade, the state machine gets no basis.
 		u.done.Changes = append(u.done.Changes, c)
 	}
-	if decided.IsLast && (u.done.Reverted() > 0 || u.whole.LastStep != 0) {
-		u.done.Undone = u.last
-	}
 	return nil
+}
+
+// finish reads whether the steps have undone the act, and stores the revisions that are still missing.
+func (u *undoing) finish(ctx context.Context) error {
+	if u.last == 0 {
+		return nil
+	}
+	var due revisions
+	_, err := u.c.Read(ctx, cluster.Read{MinIndex: u.c.Trace().Index}, func(s *access.Scope) error {
+		act, err := unchecked.Tx(s).FindAct(u.request.Seq, u.request.OneSave)
+		if err != nil {
+			return err
+		}
+		u.done.Undone = act.Undone
+		due, err = readRevisions(s, act, u.last, u.request.Reason != "")
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return recap.Revise(ctx, u.c, due.Cause, due.list())
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/school/undo"
@@ -83,6 +84,30 @@ func TestNoteIsCheckedAgainAfterItsMonthIsClosed(t *testing.T) {
 	_, err := facts.Replace(t.Context(), s.Caller(teacher), "key", 0, anisNote(1))
 	if !problem.IsCode(err, problem.CodeMonthClosed) {
 		t.Errorf("got %v, want month_closed", err)
+	}
+}
+
+func TestGroupLeaveIsCheckedAgainAfterItsMonthIsClosed(t *testing.T) {
+	s := setUp(schooltest.New(t))
+	s.At(monday+9, "06:00")
+	body := input.ParseBody([]byte(`{"user_ids":[4,5],"first":"2026-11-30","code":"on_duty"}`), nil)
+
+	s.Meanwhile(s.closeNovember)
+	_, err := facts.PutBatch(t.Context(), s.Caller(teacher), "key", 0, body)
+	if !problem.IsCode(err, problem.CodeMonthClosed) {
+		t.Errorf("got %v, want month_closed", err)
+	}
+}
+
+func TestUndoAboutAnErasedPupilRevisesHerMonth(t *testing.T) {
+	s := setUp(schooltest.New(t))
+	note := s.DoAs(by(teacher), attendance.PutFact{Content: anisNote(1)})
+	s.closeNovember()
+	s.Do(attendance.DeactivateUser{UserID: ani}, attendance.EraseUser{UserID: ani})
+
+	s.Must(s.run(admin, note.Seq, "wrong pupil"))
+	if all := s.revisions(classA); len(all) != 2 {
+		t.Errorf("got %d revisions, want 2", len(all))
 	}
 }
 
