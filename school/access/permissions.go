@@ -120,7 +120,7 @@ const (
 	everyone       audience = 1 << iota // all users and groups
 	activePeople                        // all users who are not deactivated
 	pupils                              // all pupils and classes, without the staff in a class
-	ownGroups                           // the groups of which the caller is in charge, and their members, except in a club
+	ownGroups                           // the groups that the caller heads, and their members, except in a club
 	ownClasses                          // ownGroups without the departments
 	caredFor                            // the members of the groups in which the caller is a carer
 	deviceGroups                        // the groups that a device's token names, with their members and teachers

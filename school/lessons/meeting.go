@@ -3,10 +3,13 @@ package lessons
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/structure"
+	"github.com/hadir-school/hadir/store"
 )
 
 // A club or a dormitory keeps its attendance in meetings. A meeting is an activity that is named after its group, and
@@ -72,4 +75,28 @@ func IsMeeting(l attendance.Lesson) bool { return !l.HasPeriods && l.State == at
 func MeetingTitle(group string) string {
 	name := []rune(group)
 	return string(name[:min(len(name), attendance.MaxSubject)])
+}
+
+// ClassOn returns the name of a pupil's class on a day, or "" if she has none. A club mixes classes, so its lists show
+// it beside each member.
+func ClassOn(state structure.Reader, pupil uint64, day attendance.Day) (string, error) {
+	all, err := state.MembershipsOf(pupil)
+	if err != nil {
+		return "", err
+	}
+
+	var classes []string
+	for _, m := range all {
+		if m.Part != store.Member || !m.Days.Overlaps(day.Only()) {
+			continue
+		}
+		g, err := state.AnyGroup(m.Group)
+		if err != nil {
+			return "", err
+		}
+		if g.Kind == attendance.Class {
+			classes = append(classes, g.Name)
+		}
+	}
+	return strings.Join(classes, ", "), nil
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/tests/http/world"
 )
 
@@ -120,4 +121,48 @@ func TestCoachGetsEventsOnlyWhileHisGroupSetsTheHours(t *testing.T) {
 	if event := coach.Next("event"); world.Field(event, "data", "user_id") != float64(world.BudiID) {
 		t.Errorf("the head of a work placement gets %v", event)
 	}
+}
+
+func TestClubOpensOnItsMeetingsAndShowsNoSchoolDay(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	c.join(coachID, false)
+	c.addSecrets()
+	c.meet(world.AniID)
+	for _, who := range []int{coachID, world.AdminID} {
+		c.WantWords(who, c.path(""), "2 members", "Meetings", "09:00–10:00 0 of 2", "!have come", "!Sick")
+		if to := c.Get(who, c.path("/share")).Header.Get("Location"); to != c.path("") {
+			t.Errorf("the shared text leads user %d to %q", who, to)
+		}
+	}
+	world.WantAbsent(t, c.Page(coachID, c.path("")), "/people/")
+	c.Want(c.Get(world.OtherTeacherID, c.path("")), http.StatusForbidden, "")
+
+	// With staff, the group has a school day, which is only theirs.
+	c.join(world.OtherTeacherID, false)
+	c.WantWords(world.AdminID, c.path(""), "Guru 8", "!Ani", "!Budi")
+	c.WantWords(world.AdminID, c.path("/share?names=true"), "!Ani", "!Budi")
+}
+
+func TestClubListsEveryMemberByClass(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	c.join(world.CitraID, false)
+	c.Must(world.AdminID, "PATCH /groups/2", `{"name":"IX-2"}`)
+	c.Must(world.AdminID, "POST /groups/1/join", `{"users":[4],"since":"2026-11-20","until":"2026-11-20"}`)
+	wantOrder := func(path string) {
+		t.Helper()
+		words := world.WordsOf(c.Page(coachID, path))
+		if !regexp.MustCompile(`Budi .*Citra IX-2 .*Ani X-1`).MatchString(words) {
+			t.Errorf("%s does not list the members by class: %s", path, words)
+		}
+	}
+
+	wantOrder(c.path(""))
+	wantOrder(c.newMeeting())
+	c.meet()
+	c.WantDayMarks(world.BudiID, world.Monday, "no_school")
+	sheet := fmt.Sprintf("%s?group_id=%d&view=pupils", paths.TeachingJournal, c.id)
+	wantOrder(sheet)
+	c.WantWords(coachID, sheet, "Attendance of members", "!Homeroom teacher")
 }

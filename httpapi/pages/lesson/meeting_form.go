@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/pages/page"
 	"github.com/hadir-school/hadir/httpapi/pages/paths"
@@ -32,7 +33,7 @@ func newMeetingPath(group uint64) string {
 func (s *Pages) meetingRoutes() []auth.Route {
 	fresh := page.New(s.Site, page.TodayTab.Key, readMeetingForm, "group_id", "date", "from", "until")
 	stored := page.New(s.Site, page.TodayTab.Key, readMeetingForm)
-	report := page.New(s.Site, "recap", readMeetings, "date")
+	report := page.New(s.Site, "recap", ReadMeetings, "date")
 	self, group := access.Staff.About(access.Self), access.Staff.About(access.OneGroup)
 	create := rollcall.Resendable(rollcall.NewLessonKind, saveMeeting)
 	change := rollcall.Resendable(rollcall.ChangedLessonKind, saveMeeting)
@@ -82,7 +83,9 @@ func readMeetingForm(r *page.Request, d *Meeting) error {
 		if d.Skipped, err = rollcall.ReadSkippedRows(tx, draft.GroupID, draft.Day, left); err != nil {
 			return err
 		}
-		addMeetingMembers(tx, draft, club.Members, d)
+		if err := addMeetingMembers(tx, draft, club.Members, d); err != nil {
+			return err
+		}
 		return describeMeeting(tx, draft, d)
 	})
 	if err != nil || lessonURL == "" {
@@ -151,15 +154,20 @@ func describeMeeting(tx *access.Scope, draft lessons.Draft, d *Meeting) error {
 
 // addMeetingMembers adds a row for each member, and for each other pupil whom a stored meeting lists. In a new meeting,
 // everyone is marked present, except the pupils who have leave or are absent from school. A submitted row keeps its
-// box.
-func addMeetingMembers(tx *access.Scope, draft lessons.Draft, members []uint64, d *Meeting) {
+// box. The rows are sorted by class.
+func addMeetingMembers(tx *access.Scope, draft lessons.Draft, members []uint64, d *Meeting) error {
 	for _, pupil := range draft.Rows {
 		isListed := draft.ID != 0 && pupil.Answer != lessons.NotPart
 		if !isListed && !slices.Contains(members, pupil.ID) {
 			continue
 		}
 
-		row := MeetingMember{ID: pupil.ID, Name: tx.NameInClass(pupil.ID, pupil.Name), Why: string(ui.Absent)}
+		class, err := lessons.ClassOn(tx, pupil.ID, draft.Day)
+		if err != nil {
+			return err
+		}
+		row := MeetingMember{ID: pupil.ID, Name: tx.NameInClass(pupil.ID, pupil.Name), Class: class}
+		row.Why = string(ui.Absent)
 		if code := ui.Code(pupil.Mark.Code.String()); code.IsLeave() {
 			row.Away = code
 		} else if pupil.SessionCode == attendance.Absent {
@@ -179,6 +187,8 @@ func addMeetingMembers(tx *access.Scope, draft lessons.Draft, members []uint64, 
 		}
 		d.Members = append(d.Members, row)
 	}
+	grade.Sort(d.Members, func(m MeetingMember) string { return m.Class })
+	return nil
 }
 
 // saveMeeting saves the form, and leads to the group's report.

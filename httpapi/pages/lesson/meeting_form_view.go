@@ -16,6 +16,7 @@ type Meeting struct {
 type MeetingMember struct {
 	ID       uint64
 	Name     string
+	Class    string  // "" for none
 	Away     ui.Code // the pupil's leave or absence on that day; "" for none
 	IsTicked bool
 	// Was is the stored answer, and Why the answer that applies while the box is unchecked.

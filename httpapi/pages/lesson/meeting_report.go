@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/httpapi/pages/page"
 	"github.com/hadir-school/hadir/httpapi/pages/paths"
 	"github.com/hadir-school/hadir/httpapi/pages/schoolday"
@@ -12,22 +14,29 @@ import (
 	"github.com/hadir-school/hadir/school/lessons"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/teaching"
+	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file contains the report of a club or a dormitory: its meetings of a semester, and each member's totals. It
-// takes the place of the recap, whose school days belong to the members' classes.
+// This file contains the page of a club or a dormitory: its meetings of a semester, and its members with their totals.
+// It takes the place of the class page and of the recap, whose school days belong to the members' classes.
 
 func meetingsPath(group uint64) string { return paths.Class(group) + "/meetings" }
 
-// readMeetings reads the semester that contains the parameter date, or today.
-func readMeetings(r *page.Request, d *Meetings) error {
+// OnlyMeets reports whether a group has no page of the school day: it is a club for all its members, apart from heads
+// who are listed among them.
+func OnlyMeets(tx *access.Scope, group uint64, club store.Club) bool {
+	return club.Meets() && len(attendance.Minus(club.Others, tx.PeopleOf(group, store.Responsible))) == 0
+}
+
+// ReadMeetings reads the semester that contains the parameter date, or today.
+func ReadMeetings(r *page.Request, d *Meetings) error {
 	group, err := r.PathID()
 	if err != nil {
 		return err
 	}
 	day, _ := r.Params.Day("date")
-	return r.ReadState(func(tx *access.Scope) error {
+	err = r.ReadState(func(tx *access.Scope) error {
 		days := recap.Semester(cmp.Or(day, tx.Today()))
 		sel := teaching.Selection{List: lessons.List{Days: days, GroupID: group}, ByPupil: true}
 		sees, errSees := tx.SeesLessons()
@@ -49,26 +58,66 @@ func readMeetings(r *page.Request, d *Meetings) error {
 		}
 		d.Previous, d.Next = link(days.Since-1), link(days.Until)
 		d.Sheet = page.URL(paths.TeachingJournal, schoolday.JournalParams(sel)...)
-		for i := range j.Entries {
-			if e := j.Entries[len(j.Entries)-1-i]; len(e.Marks) > 0 {
+		for _, e := range slices.Backward(j.Entries) {
+			if len(e.Marks) > 0 {
 				d.Lines = append(d.Lines, meetingLine(tx, e.Marked))
 			}
 		}
-		for _, total := range j.PupilTotals() {
-			d.Totals = append(d.Totals, uiMeetingTotal(tx, total))
+
+		club, err := tx.Club(group, tx.Today())
+		if err != nil {
+			return err
 		}
-		return nil
+		d.IsOnlyClub = OnlyMeets(tx, group, club)
+		d.MayExcuse = d.IsOnlyClub && tx.ToChange(tx.Today().Only()).Everyone()
+		if d.Own, d.Others, err = schoolday.OtherOwnGroups(tx, group); err != nil {
+			return err
+		}
+		// A former head reads his meetings, but not who is a member now.
+		var present []uint64
+		if days.Has(tx.Today()) && sees(attendance.Lesson{Slot: attendance.Slot{GroupID: group, Day: tx.Today()}}) {
+			present = club.Members
+		}
+		d.Size = len(present)
+		d.Members, err = readMembers(tx, j, present)
+		return err
 	})
+	if d.Own && d.IsOnlyClub {
+		r.Nav = "class"
+	}
+	return err
 }
 
-func uiMeetingTotal(tx *access.Scope, total teaching.PupilTotal) MeetingTotal {
-	row := MeetingTotal{Name: tx.NameInClass(total.ID, total.Name)}
-	for code, n := range total.Marks {
-		row.Listed += n
-		row.There += n * schoolday.OneIf(code.IsAttending())
-		row.OnLeave += n * schoolday.OneIf(ui.Code(code.String()).IsLeave())
+// readMembers returns the present members of a club and the other pupils of its journal, by class and name.
+func readMembers(tx *access.Scope, j teaching.Journal, present []uint64) (rows []ClubMember, _ error) {
+	ids := slices.Clone(present)
+	marks := make(map[uint64]map[attendance.Code]int)
+	for _, total := range j.PupilTotals() {
+		ids, marks[total.ID] = append(ids, total.ID), total.Marks
 	}
-	return row
+
+	last := min(j.Days.Until-1, tx.Today())
+	view := tx.ToView(tx.Today().Only())
+	for _, id := range attendance.Union(ids, nil) {
+		pupil, errPupil := tx.Profile(id)
+		class, err := lessons.ClassOn(tx, id, last)
+		if err := cmp.Or(errPupil, err); err != nil {
+			return nil, err
+		}
+		row := ClubMember{Name: tx.NameInClass(id, pupil.Name), Class: class}
+		if slices.Contains(present, id) && view.Sees(id) {
+			row.Href = schoolday.DayOf(id, tx.Today())
+		}
+		for code, n := range marks[id] {
+			row.Listed += n
+			row.There += n * schoolday.OneIf(code.IsAttending())
+			row.OnLeave += n * schoolday.OneIf(ui.Code(code.String()).IsLeave())
+		}
+		rows = append(rows, row)
+	}
+	names.Sort(rows, func(m ClubMember) string { return m.Name })
+	grade.Sort(rows, func(m ClubMember) string { return m.Class })
+	return rows, nil
 }
 
 // meetingLine returns the summary of a meeting. It links the form if the caller may change the meeting.

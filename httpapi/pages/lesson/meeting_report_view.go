@@ -6,7 +6,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// Meetings is the report of a club or a dormitory: its meetings in a semester, and how often each member has come.
+// Meetings is the page of a club or a dormitory: its meetings in a semester, and how often each member has come.
 type Meetings struct {
 	ui.Inputs
 	Club
@@ -15,8 +15,14 @@ type Meetings struct {
 	Sheet          string // URL of the table for printing and downloads
 	IsPartial      bool   // the user may not read all meetings
 
-	Lines  []MeetingLine // the latest first
-	Totals []MeetingTotal
+	IsOnlyClub bool      // the group has no page of the school day; see [OnlyMeets]
+	Own        bool      // the user heads the group
+	Others     []ui.Link // the other groups of that head
+	MayExcuse  bool      // the user may enter leave for all members
+
+	Lines   []MeetingLine // the latest first
+	Members []ClubMember  // by class; includes former members who were part of a meeting
+	Size    int           // the number of present members; 0 in another semester
 }
 
 // Club is a group that keeps its attendance in meetings.
@@ -36,8 +42,9 @@ type MeetingLine struct {
 	There, Pupils    int
 }
 
-// MeetingTotal counts the meetings of which a pupil was part.
-type MeetingTotal struct {
-	Name                   string
+// ClubMember is a pupil of a club, with the numbers of the meetings of which she was part.
+type ClubMember struct {
+	Name, Class            string
+	Href                   string // URL of her day; "" if the user may not see it
 	There, OnLeave, Listed int
 }

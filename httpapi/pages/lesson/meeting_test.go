@@ -187,7 +187,7 @@ func TestMeetingStoresTheVisibleTicksAndFillsTheReport(t *testing.T) {
 	c.Must(world.AdminID, "PATCH /users/7", `{"non_teaching":true}`)
 	c.Must(world.AdminID, "POST /notes", `{"user_id":4,"first":"2026-11-23","code":"sick"}`)
 	c.SetClock(world.Monday, "15:10")
-	c.WantWords(coachID, c.newMeeting(), "Budi Sick today", "of 2 at Pramuka")
+	c.WantWords(coachID, c.newMeeting(), "Budi X-1 Sick today", "of 2 at Pramuka")
 
 	f := c.openMeeting(c.newMeeting())
 	f.Values.Set("lesson_until", "14.00")
@@ -197,8 +197,8 @@ func TestMeetingStoresTheVisibleTicksAndFillsTheReport(t *testing.T) {
 	}
 	c.meet()
 	c.WantMarks(1, "3 present, 4 sick")
-	c.WantWords(coachID, c.path("/meetings"), "15:00–16:00 · 1 of 2 here",
-		"Ani At 1 of 1", "Budi At 0 of 1 · 1 with leave")
+	c.WantWords(coachID, c.path("/meetings"), "15:00–16:00 1 of 2",
+		"Ani X-1 1 of 1", "Budi X-1 · 1 with leave 0 of 1")
 
 	r := c.Do(coachID, "GET", "/recap", "")
 	if to := r.Header.Get("Location"); !strings.HasPrefix(to, c.path("/meetings")) {

@@ -281,11 +281,7 @@ const (
 //   - Members who have only checked in remotely come last.
 //   - The pupils of a club get no rows, because their school day belongs to their class. The club gets one instead.
 func (s *Pages) addOwnClass(r *page.Request, b frontdesk.Rows, g todaysGroup, d *AgendaBoard) error {
-	roll, err := s.Rolls.Of(b.Tx, g.id)
-	if err != nil {
-		return err
-	}
-	club, err := b.Tx.Club(g.id, b.Tx.Today())
+	roll, club, err := s.schoolDayOf(b.Tx, g.id)
 	if err != nil {
 		return err
 	}
@@ -295,7 +291,6 @@ func (s *Pages) addOwnClass(r *page.Request, b frontdesk.Rows, g todaysGroup, d 
 			return err
 		}
 		d.Clubs = append(d.Clubs, row)
-		roll = roll.Only(func(m register.Member) bool { return slices.Contains(club.Others, m.ID) })
 	}
 	roll, ok := roll.Counted()
 	if !ok || club.OnlyMeets(b.Tx.Viewer.ID) {

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/pages/frontdesk"
 	"github.com/hadir-school/hadir/httpapi/pages/leave"
@@ -19,6 +19,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -28,10 +29,34 @@ import (
 
 func (s *Pages) classRoutes() []auth.Route {
 	p := page.New(s.Site, "dashboard", s.readClass, "show")
+	club := page.New(s.Site, "dashboard", lesson.ReadMeetings, "show", "date")
 	class := access.Staff.About(access.OneGroup)
 	return []auth.Route{
-		page.Get("/groups/{id}", class, p.Show).FromHome(),
+		page.Get("/groups/{id}", class, unlessClub(p.Show, club.Show)).FromHome(),
 		page.Part("/groups/{id}/board", class, p.Part("classboard")).FromHome(),
+	}
+}
+
+// unlessClub returns a handler that calls ofClub if the group in the path only has meetings, and otherwise usual. Each
+// of them checks the caller's permissions.
+func unlessClub(usual, ofClub page.Handler) page.Handler {
+	return func(r *auth.Request) error {
+		id, err := r.PathID()
+		if err != nil {
+			return err
+		}
+		handler := usual
+		_, err = r.Read(cluster.Read{}, func(tx *access.Scope) error {
+			club, err := tx.Club(id, tx.Today())
+			if lesson.OnlyMeets(tx, id, club) {
+				handler = ofClub
+			}
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		return handler(r)
 	}
 }
 
@@ -43,7 +68,7 @@ func (s *Pages) readClass(r *page.Request, d *Class) (err error) {
 	d.Show = schoolday.ReadFilter(r.Params)
 	statuses := s.DeskPages.NewContactStatuses(r)
 	err = r.ReadLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
-		roll, err := s.Rolls.Of(tx, d.ID)
+		roll, club, err := s.schoolDayOf(tx, d.ID)
 		if err != nil {
 			return err
 		}
@@ -89,10 +114,15 @@ func (s *Pages) readClass(r *page.Request, d *Class) (err error) {
 			return err
 		}
 		readSession(tx, roll, d)
-		if err := readClubOfClass(tx, roll.Group, d); err != nil {
+		if club.Meets() { // The group has pupils with meetings, besides the members on this page.
+			if d.Club, err = lesson.ReadClub(tx, roll.Group); err != nil {
+				return err
+			}
+		}
+		if d.Own, d.Others, err = schoolday.OtherOwnGroups(tx, d.ID); err != nil {
 			return err
 		}
-		return errors.Join(s.readPupils(tx, day, roll, d), readOwnGroups(tx, d), statuses.Keep(tx, told))
+		return errors.Join(s.readPupils(tx, day, roll, d), statuses.Keep(tx, told))
 	})
 
 	// Show whether the parents of absent pupils were told. This may ask the leader, so it follows the transaction.
@@ -180,16 +210,18 @@ func readSession(tx *access.Scope, roll register.Roll, d *Class) {
 	}
 }
 
-// readClubOfClass links the meetings of a group that is a club. They replace its roll call, unless it also has members
-// whose school day it records.
-func readClubOfClass(tx *access.Scope, g attendance.Group, d *Class) error {
-	club, err := tx.Club(g.ID, tx.Today())
-	if err != nil || !club.Meets() {
-		return err
+// schoolDayOf returns a group's roll without the pupils for whom the group is only a club, and that club. Their school
+// day must not appear under the club's name.
+func (s *Pages) schoolDayOf(tx *access.Scope, group uint64) (register.Roll, store.Club, error) {
+	roll, err := s.Rolls.Of(tx, group)
+	if err != nil || roll.Group.Kind == attendance.Class {
+		return roll, store.Club{}, err
 	}
-	d.MayCall = d.MayCall && !club.OnlyMeets(tx.Viewer.ID)
-	d.Club, err = lesson.ReadClub(tx, g)
-	return err
+	club, err := tx.Club(group, tx.Today())
+	if err != nil || !club.Meets() {
+		return roll, club, err
+	}
+	return roll.Only(func(m register.Member) bool { return slices.Contains(club.Others, m.ID) }), club, nil
 }
 
 // doubtfulIn returns the pupils whom the caller should look for: they were seen at school, and then marked absent
@@ -202,25 +234,6 @@ func doubtfulIn(tx *access.Scope, roll register.Roll) (all []ui.Link) {
 		}
 	}
 	return all
-}
-
-// readOwnGroups links the other groups of a teacher.
-func readOwnGroups(tx *access.Scope, d *Class) error {
-	d.Own = slices.Contains(tx.HeadedGroups(), d.ID)
-	if !d.Own {
-		return nil
-	}
-	groups, err := tx.VisibleGroups()
-	if err != nil {
-		return err
-	}
-	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
-	for _, g := range groups {
-		if g.ID != d.ID {
-			d.Others = append(d.Others, ui.Link{Name: g.Name, Href: paths.Class(g.ID)})
-		}
-	}
-	return nil
 }
 
 // readLostIntervals returns the periods whose check-ins were lost when a backup was restored, as far as they explain

@@ -59,7 +59,7 @@ func (s *Pages) readGroup(r *page.Request, d *Group) error {
 		return err
 	}
 	return r.ReadLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
-		roll, errRoll := s.Rolls.Of(tx, id)
+		roll, _, errRoll := s.schoolDayOf(tx, id)
 		b, err := s.DeskPages.NewRows(tx, day, "")
 		if err := cmp.Or(errRoll, err); err != nil {
 			return err

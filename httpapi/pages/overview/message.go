@@ -30,11 +30,24 @@ func (s *Pages) dayMessageRoutes() []auth.Route {
 	school := page.New(s.Site, page.TodayTab.Key, s.readSchoolMessage, "names")
 	one, all := access.Staff.About(access.OneGroup), access.Staff.About(access.People)
 	return []auth.Route{
-		page.Get("/groups/{id}/share", one, class.Show).FromHome(),
+		page.Get("/groups/{id}/share", one, unlessClub(class.Show, toClub)).FromHome(),
 		page.Part("/groups/{id}/share/sheet", one, class.Part("daymessage")).FromHome(),
 		page.Get(schoolMessagePath, all, school.Show).FromHome(),
 		page.Part(schoolMessagePath+"/sheet", all, school.Part("daymessage")).FromHome(),
 	}
+}
+
+// toClub leads to the page of the club in the path. A club has no school day to share.
+func toClub(r *auth.Request) error {
+	id, err := r.PathID()
+	if err != nil {
+		return err
+	}
+	err = r.Find(r.Context(), func(tx *access.Scope) error { return tx.ToView(tx.Today().Only()).NeedGroup(id) })
+	if err != nil {
+		return err
+	}
+	return r.Redirect(paths.Class(id))
 }
 
 // readMessage reads what both kinds of message share, and calls read for the counts. It calls read again if the first
@@ -66,7 +79,7 @@ func (s *Pages) readClassMessage(r *page.Request, d *DayMessage) error {
 	}
 	d.Path = paths.Class(id) + "/share"
 	return s.readMessage(r, d, func(tx *access.Scope) error {
-		roll, err := s.Rolls.Of(tx, id)
+		roll, _, err := s.schoolDayOf(tx, id)
 		if err != nil {
 			return err
 		}

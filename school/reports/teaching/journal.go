@@ -83,6 +83,8 @@ type Journal struct {
 	School string
 	Users  map[uint64]attendance.User // the teachers, and the pupils whom the view names
 	Groups map[uint64]string
+	// Classes contains the class of each pupil on the last day so far. It is nil unless the selection is a club's sheet.
+	Classes map[uint64]string
 
 	principals, signers []attendance.User
 }
@@ -151,6 +153,9 @@ func Read(s *access.Scope, sel Selection) (Journal, error) {
 	}
 
 	if err := j.readNames(s); err != nil {
+		return j, err
+	}
+	if err := j.readClasses(s, last); err != nil {
 		return j, err
 	}
 	if err := j.readLeave(s); err != nil {
@@ -231,6 +236,25 @@ func (j *Journal) readNames(s *access.Scope) error {
 			return err
 		}
 		j.Groups[id] = g.Name
+	}
+	return nil
+}
+
+// readClasses sets j.Classes, if the selected group is a club on a day. It needs j.Users.
+func (j *Journal) readClasses(s *access.Scope, day attendance.Day) error {
+	if !j.ByPupil {
+		return nil
+	}
+	club, err := s.Club(j.GroupID, day)
+	if err != nil || !club.Meets() {
+		return err
+	}
+
+	j.Classes = make(map[uint64]string)
+	for id := range j.Users {
+		if j.Classes[id], err = lessons.ClassOn(s, id, day); err != nil {
+			return err
+		}
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/lessons"
@@ -82,6 +83,8 @@ func (l layout) signatures() []sheet.Signature {
 	switch {
 	case l.TeacherID != 0:
 		return append(all, recap.Signature(l.Text("teachingsheet.teacher"), l.signers...))
+	case l.Classes != nil:
+		return append(all, recap.Signature(l.Text("teachingsheet.club_head"), l.signers...))
 	case l.GroupID != 0:
 		return append(all, recap.Signature(l.Text("sheet.teacher"), l.signers...))
 	}
@@ -253,7 +256,8 @@ func (j Journal) PupilTotals() (all []PupilTotal) {
 	return all
 }
 
-// addPupils fills t with a row for each pupil, and a column for each meeting.
+// addPupils fills t with a row for each pupil, and a column for each meeting. A club's sheet is sorted by class, except
+// in a CSV file, whose columns are the same for all groups.
 func (l layout) addPupils(t *sheet.Table) {
 	pupils := l.PupilTotals()
 
@@ -262,6 +266,14 @@ func (l layout) addPupils(t *sheet.Table) {
 		Class: "name", Title: l.Text("sheet.column.name"), Width: 32, Foot: sheet.Text(l.Text("sheet.sum")),
 		Cell: func(i int) sheet.Cell { return sheet.Text(pupils[i].Name) },
 	}}
+	if l.Classes != nil && !l.isCSV {
+		grade.Sort(pupils, func(p PupilTotal) string { return l.Classes[p.ID] })
+		t.Title = l.Text("teachingsheet.of_club")
+		t.Columns = append(t.Columns, sheet.Column{
+			Class: "group", Title: l.Text("sheet.column.group"), Width: 9,
+			Cell: func(i int) sheet.Cell { return sheet.Text(l.Classes[pupils[i].ID]) },
+		})
+	}
 	for _, m := range meetingsOf(l.Entries) {
 		t.Columns = append(t.Columns, l.marksOf(m, pupils))
 	}
