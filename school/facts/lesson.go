@@ -34,6 +34,9 @@ var lessons = Kind{
 // LessonLead is how long before its start a lesson with pupils can be entered.
 const LessonLead attendance.Minute = 15
 
+var errClubReport = problem.Forbidden(problem.RuleOwnMembers,
+	"A club's meeting requests no leave. List the pupil in missing.")
+
 var lessonStates = []attendance.LessonState{attendance.LessonHeld, attendance.LessonTask, attendance.LessonCancelled}
 
 // PutLesson creates or changes a lesson from a body. If the body of a change has the field seq, the change is refused
@@ -224,6 +227,11 @@ func completeReports(
 
 		f.Observations = f.Observations.WithoutTicksOf(id) // The report takes back the lesson's own present mark.
 		session, _ := f.SessionOf(l.Slot)
+		if !l.HasPeriods && f.IsClub(session.Day, l.GroupID) {
+			if err := checkClubReport(s, *report, session.Day); err != nil {
+				return nil, err
+			}
+		}
 		report.Session, report.InNight = session.Number, session.Day < l.Day
 		// The pupil had come if the form showed that, or if the day's computed attendance does.
 		report.AtSchool = form.Shown[report.UserID] == attendance.ExpectInside ||
@@ -237,6 +245,18 @@ func completeReports(
 	}
 	slices.SortFunc(reports, func(a, b attendance.LeaveReport) int { return cmp.Compare(a.UserID, b.UserID) })
 	return reports, nil
+}
+
+// checkClubReport returns a problem unless the caller could also request the leave of a report as a note. The
+// permission to enter a club's meeting does not extend to the school day.
+func checkClubReport(s *access.Scope, report attendance.LeaveReport, day attendance.Day) error {
+	dates := attendance.Dates{First: day, Last: day}
+	request := attendance.Note{UserID: report.UserID, Dates: dates, Code: report.Code, State: attendance.Requested}
+	err := CheckPermission(s, nil, request)
+	if problem.IsCode(err, problem.CodeForbidden) {
+		return errClubReport
+	}
+	return err
 }
 
 func hasCome(m attendance.Mark) bool {

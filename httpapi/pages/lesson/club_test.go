@@ -100,6 +100,8 @@ func TestCoachChangesNoSchoolDay(t *testing.T) {
 		{"POST /notes", `{"user_id":3,"first":"2026-11-23","code":"excused","state":"requested"}`},
 		{"POST /corrections", `{"user_id":3,"date":"2026-11-23","code":"absent","reason":"x"}`},
 		{"POST /checkins", `{"type":"in","user_id":4}`},
+		{"POST /lessons", fmt.Sprintf(
+			`{"group_id":%d,"date":"2026-11-23","from":"09:00","until":"10:00","subject":"Pramuka","sick":[3]}`, c.id)},
 	} {
 		c.Want(c.Send(coachID, x.request, x.body), http.StatusForbidden, "forbidden")
 	}
