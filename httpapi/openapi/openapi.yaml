@@ -3553,6 +3553,12 @@ paths:
                   items: {type: integer}
                   description: Ids of the teachers who are responsible for the group.
                   examples: [[2]]
+                head_cares: &head_cares
+                  type: boolean
+                  description: >-
+                    True if the heads of a department, such as a dormitory, care for its members. They then read the
+                    members' days, notes and guardians, and create notes with the state requested. A class cannot have
+                    it.
             example: {name: X-1, kind: class, members: [7], teachers: [2]}
       responses:
         '201':
@@ -3726,6 +3732,7 @@ paths:
                   items: {type: integer}
                   description: Ids of teachers to remove.
                   examples: [[3]]
+                head_cares: *head_cares
             example: {add_members: [7], remove_teachers: [2]}
       responses:
         '200':
@@ -7286,7 +7293,7 @@ components:
           examples: ['is not one of: in, out']
     Group:
       type: object
-      required: [id, name, kind, members, teachers, member_count, created_at, updated_at]
+      required: [id, name, kind, members, teachers, member_count, head_cares, created_at, updated_at]
       properties:
         id: {type: integer, description: Id of the group., examples: [4]}
         name: {type: string, description: Name of the group., examples: [X-1]}
@@ -7298,6 +7305,7 @@ components:
           description: Ids of the teachers who are responsible for the group.
           examples: [[2]]
         member_count: {type: integer, description: Number of members., examples: [2]}
+        head_cares: *head_cares
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
     GroupChange:
@@ -7334,7 +7342,7 @@ components:
         present: {type: integer, description: People who arrived and have not left., examples: [1470]}
     GroupState:
       type: object
-      required: [id, name, kind, members, teachers, member_count, created_at, updated_at, index, as_of, stale]
+      required: [id, name, kind, members, teachers, member_count, head_cares, created_at, updated_at, index, as_of, stale]
       properties:
         id: {type: integer, description: Id of the group., examples: [4]}
         name: {type: string, description: Name of the group., examples: [X-1]}
@@ -7346,6 +7354,7 @@ components:
           description: Ids of the teachers who are responsible for the group.
           examples: [[2]]
         member_count: {type: integer, description: Number of members., examples: [2]}
+        head_cares: *head_cares
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
         index: {$ref: '#/components/schemas/Index'}

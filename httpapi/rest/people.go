@@ -261,13 +261,14 @@ type groupJSON struct {
 	Members     []uint64 `json:"members"`
 	Teachers    []uint64 `json:"teachers"`
 	MemberCount uint64   `json:"member_count"`
+	HeadCares   bool     `json:"head_cares"`
 	CreatedAt   web.Time `json:"created_at"`
 	UpdatedAt   web.Time `json:"updated_at"`
 }
 
 func jsonGroup(g people.Group) groupJSON {
 	return groupJSON{
-		ID: g.ID, Name: g.Name, Kind: g.Kind.String(), MemberCount: g.Members,
+		ID: g.ID, Name: g.Name, Kind: g.Kind.String(), MemberCount: g.Members, HeadCares: g.HeadCares,
 		Members: append([]uint64{}, g.MemberIDs...), Teachers: append([]uint64{}, g.TeacherIDs...),
 		CreatedAt: web.Time(g.CreatedAt), UpdatedAt: web.Time(g.UpdatedAt),
 	}
@@ -294,7 +295,11 @@ func (a *API) getGroups(r *auth.Request) error {
 				next = groups[i-1].ID
 				break
 			}
-			page.Items = append(page.Items, jsonGroup(people.ReadGroup(s, g)))
+			group, err := people.ReadGroup(s, g)
+			if err != nil {
+				return "", err
+			}
+			page.Items = append(page.Items, jsonGroup(group))
 		}
 		return web.Cursor(next), nil
 	})
@@ -321,7 +326,7 @@ func (a *API) getGroup(r *auth.Request) error {
 		if hasDay {
 			out, err = people.ReadGroupOn(s, g, day)
 		} else {
-			out = people.ReadGroup(s, g)
+			out, err = people.ReadGroup(s, g)
 		}
 		return err
 	})

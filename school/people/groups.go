@@ -26,11 +26,13 @@ import (
 type Group struct {
 	attendance.Group
 	MemberIDs, TeacherIDs []uint64
+	HeadCares             bool // see [access.HeadCares]
 }
 
 // ReadGroup returns a group with its people.
-func ReadGroup(tx structure.Reader, g attendance.Group) Group {
-	return Group{g, tx.PeopleOf(g.ID, store.Member), tx.PeopleOf(g.ID, store.Responsible)}
+func ReadGroup(tx structure.Reader, g attendance.Group) (Group, error) {
+	cares, err := access.HeadCares(tx, g)
+	return Group{g, tx.PeopleOf(g.ID, store.Member), tx.PeopleOf(g.ID, store.Responsible), cares}, err
 }
 
 // GroupFilter selects groups; its zero value selects all.
@@ -135,6 +137,7 @@ type GroupChange struct {
 	Name              string
 	Kind              attendance.GroupKind
 	Members, Teachers Edit
+	HeadCares         *bool
 }
 
 func readGroup(in *input.Body) GroupChange {
@@ -143,6 +146,7 @@ func readGroup(in *input.Body) GroupChange {
 	}
 	c.Name, _ = Name(in)
 	c.Kind = choice(in, "kind", attendance.ParseGroupKind, "class, department")
+	c.HeadCares = in.Bool("head_cares")
 	return c
 }
 
@@ -170,14 +174,16 @@ func ReadNewGroup(in *input.Body) (GroupChange, error) {
 }
 
 func (c GroupChange) isZero() bool {
-	return c.Name == "" && c.Kind == 0 && c.Members.isZero() && c.Teachers.isZero()
+	return c.Name == "" && c.Kind == 0 && c.Members.isZero() && c.Teachers.isZero() && c.HeadCares == nil
 }
 
 // plan returns the command that makes the change, and the group as it will be afterwards. The command may be too large
 // to propose; see split.
 func (c GroupChange) plan(tx *store.ReadTx, g attendance.Group) (b attendance.PutGroup, will Group, err error) {
 	b = attendance.PutGroup{GroupID: g.ID, Name: c.Name, Kind: c.Kind}
-	will = ReadGroup(tx, g)
+	if will, err = ReadGroup(tx, g); err != nil {
+		return b, will, err
+	}
 	b.AddMembers, b.RemoveMembers = c.Members.diff(will.MemberIDs)
 	b.AddTeachers, b.RemoveTeachers = c.Teachers.diff(will.TeacherIDs)
 	if err := errors.Join(checkPeople(tx, "members", b.AddMembers, false), checkPeople(tx, "teachers", b.AddTeachers, true)); err != nil {
@@ -185,6 +191,9 @@ func (c GroupChange) plan(tx *store.ReadTx, g attendance.Group) (b attendance.Pu
 	}
 	will.Name = cmp.Or(c.Name, g.Name)
 	will.Kind = cmp.Or(c.Kind, g.Kind)
+	if will.HeadCares, err = c.headCares(will); err != nil {
+		return b, will, err
+	}
 	will.MemberIDs = attendance.Union(attendance.Minus(will.MemberIDs, b.RemoveMembers), b.AddMembers)
 	will.TeacherIDs = attendance.Union(attendance.Minus(will.TeacherIDs, b.RemoveTeachers), b.AddTeachers)
 	will.Members = uint64(len(will.MemberIDs))
@@ -270,7 +279,7 @@ func createGroup(ctx context.Context, c *access.Caller, key string, change Group
 	}); err != nil {
 		return will, problem.NotDone(key, err)
 	}
-	if len(split(b)) == 1 {
+	if len(split(b)) == 1 && !will.HeadCares {
 		result, err := c.ChangeIf(ctx, key, b, basis)
 		if err != nil {
 			return will, err
@@ -307,11 +316,14 @@ func changeGroup(
 ) (will Group, err error) {
 	var b attendance.PutGroup
 	var basis *attendance.Basis
-	replayed := false
+	var cared, replayed bool
 	// Plan the change, unless a command with this key was decided already. That is a retry if it fits the request.
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		g, err := s.Group(id)
 		if err != nil {
+			return err
+		}
+		if cared, err = access.HeadCares(s, g); err != nil {
 			return err
 		}
 		before, known, err := decidedChange(unchecked.Tx(s), c, key)
@@ -324,11 +336,12 @@ func changeGroup(
 			}
 			basis, err = CheckClassName(s, g, will.Group)
 			return err
-		case before.Group.ID != id || !change.allows(before):
+		case before.Group.ID != id || !change.allows(before) || (change.HeadCares != nil && *change.HeadCares != cared):
 			return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.KeyReused})
 		}
-		will, replayed = ReadGroup(s, g), true
-		return nil
+		replayed = true
+		will, err = ReadGroup(s, g)
+		return err
 	})
 	switch {
 	case errors.Is(err, store.ErrNotFound):
@@ -338,6 +351,11 @@ func changeGroup(
 	case replayed:
 		c.Replayed(key)
 		return will, nil
+	}
+	if will.HeadCares != cared {
+		if err := setHeadCares(ctx, c, id, will.HeadCares); err != nil {
+			return will, problem.NotDone(key, err)
+		}
 	}
 	// Propose the parts. Only the first part can change the name, and only the last part uses the request's key.
 	parts := split(b)
@@ -349,7 +367,7 @@ func changeGroup(
 	}
 	result, err := c.ChangeIf(ctx, key, parts[len(parts)-1], basis)
 	if err != nil {
-		if len(parts) > 1 {
+		if len(parts) > 1 || will.HeadCares != cared {
 			err = partly(key, err)
 		}
 		return will, err

@@ -79,7 +79,8 @@ func ReadGroupOn(s *access.Scope, g attendance.Group, day attendance.Day) (Group
 	}
 	teachers := users[store.Responsible]
 	g.Members, g.Teachers = uint64(len(members)), uint64(len(teachers))
-	return Group{g, members, teachers}, nil
+	cares, err := access.HeadCares(s, g)
+	return Group{g, members, teachers, cares}, err
 }
 
 // RequiredDay reads a day on which a membership can begin.

@@ -94,7 +94,7 @@ func uiGroup(g attendance.Group) AdminGroup {
 
 // group returns the fields of a group, as they were typed.
 func group(f *page.Form) AdminGroup {
-	return AdminGroup{Name: f.Get("name"), Kind: f.Get("kind")}
+	return AdminGroup{Name: f.Get("name"), Kind: f.Get("kind"), HeadCares: f.Values.Has("head_cares")}
 }
 
 func groupPath(id uint64) string { return fmt.Sprintf("%s/%d", paths.Groups, id) }
@@ -142,15 +142,19 @@ func readGroupPage(r *page.Request, d *GroupPage) error {
 			return 0, err
 		}
 		var group people.Group
-		if !hasDay {
-			group = people.ReadGroup(tx, g)
-		} else if group, err = people.ReadGroupOn(tx, g, day); err != nil {
+		if hasDay {
+			group, err = people.ReadGroupOn(tx, g, day)
+		} else {
+			group, err = people.ReadGroup(tx, g)
+		}
+		if err != nil {
 			return 0, err
 		}
 		if group.Members, err = people.CountMembers(tx, id, cmp.Or(day, tx.Today())); err != nil {
 			return 0, err
 		}
 		d.Group, d.HasGate = uiGroup(group.Group), settings.Gate.IsOn(tx)
+		d.Group.HeadCares = group.HeadCares
 		if d.Form.Act != "edit" {
 			d.Edit = d.Group
 		}
@@ -231,14 +235,16 @@ func personRows(tx *access.Scope, ids []uint64, after uint64) (rows []ui.Person,
 	return rows, next, nil
 }
 
-// editGroup changes the name and the kind.
+// editGroup changes the name, the kind, and whether a department's head cares for its members.
 func editGroup(r *page.Request, in *page.Form, d *GroupPage) (page.Next, error) {
 	d.Form.Act, d.Edit = "edit", group(in)
+	in.Drop("head_cares")
 	id, errID := r.PathID()
 	change, err := people.ReadNewGroup(in.Body)
 	if err := cmp.Or(errID, err); err != nil {
 		return nil, err
 	}
+	change.HeadCares = &d.Edit.HeadCares
 	_, err = people.ChangeGroup(r.Context(), r.Caller, in.KeyFor("edit"), id, change)
 	d.Namesake = classWithName(err)
 	return page.Done(groupPath(id), "group_changed").Naming(page.Details{Group: id}), err

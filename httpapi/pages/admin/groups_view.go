@@ -81,6 +81,7 @@ type AdminGroup struct {
 	Name              string
 	Kind              string // class or department
 	Members, Teachers uint64
+	HeadCares         bool // the head of a department cares for its members; set only on the group's own page
 }
 
 // GroupPage shows one group, with the forms that change it.

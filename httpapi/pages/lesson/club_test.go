@@ -168,3 +168,85 @@ func TestClubListsEveryMemberByClass(t *testing.T) {
 	wantOrder(sheet)
 	c.WantWords(coachID, sheet, "Attendance of members", "!Homeroom teacher")
 }
+
+func (c club) setCare(cares bool) {
+	c.T.Helper()
+	r := c.Must(world.AdminID, "PATCH "+c.path(""), fmt.Sprintf(`{"head_cares":%t}`, cares))
+	if r.At("head_cares") != cares || c.Must(coachID, "GET "+c.path(""), "").At("head_cares") != cares {
+		c.T.Errorf("head_cares is not %t", cares)
+	}
+}
+
+func TestHeadWhoCaresReadsNotesAndParents(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	c.addSecrets()
+	c.setCare(true)
+	if shown := c.secretsShownTo(coachID); len(shown) != 2 || shown[diagnosis] == "" || shown[phone] == "" {
+		t.Errorf("the head reads %v, want the reason and the guardian", shown)
+	}
+	c.Want(c.Send(coachID, "PATCH /notes/1", `{"state":"withdrawn"}`), http.StatusForbidden, "forbidden")
+
+	c.setCare(false)
+	if shown := c.secretsShownTo(coachID); len(shown) > 0 {
+		t.Errorf("without the tick, the head reads %v", shown)
+	}
+}
+
+func TestHeadWhoCaresOnlyRequestsLeave(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	c.setCare(true)
+	day := "/people/4/days/" + world.Monday
+	world.WantParts(t, c.Page(coachID, c.path("")), day)
+	c.WantWords(coachID, day, "Report sick", "!Record sick", "!Record arrival")
+	c.Form(coachID, day+"/notes", "form=leave&code=sick&text=demam&on."+world.Monday+"="+world.Monday,
+		http.StatusSeeOther)
+	c.Must(coachID, "POST /notes", `{"user_id":4,"first":"2026-11-25","code":"excused","state":"requested"}`)
+	c.Must(world.BudiID, "POST /notes", `{"first":"2026-11-26","code":"excused"}`)
+	c.wantSchoolDay()
+
+	for _, x := range []struct{ request, body string }{
+		{"POST /notes", `{"user_id":3,"first":"2026-11-24","code":"sick"}`},
+		{"POST /notes", `{"user_id":3,"first":"2026-11-24","code":"on_duty","state":"requested"}`},
+		{"POST /notes", `{"user_id":5,"first":"2026-11-24","code":"sick","state":"requested"}`},
+		{"PATCH /notes/1", `{"state":"approved"}`},
+		{"PATCH /notes/1", `{"last":"2026-11-24"}`},
+		{"PATCH /notes/3", `{"state":"withdrawn"}`},
+		{"DELETE /notes/3", ""},
+	} {
+		c.Want(c.Send(coachID, x.request, x.body), http.StatusForbidden, "forbidden")
+	}
+	c.Must(coachID, "PATCH /notes/2", `{"state":"withdrawn"}`)
+
+	c.WantWords(world.TeacherID, "/", "demam")
+	c.Must(world.TeacherID, "PATCH /notes/1", `{"state":"approved"}`)
+	c.Want(c.Send(coachID, "DELETE /notes/1", ""), http.StatusForbidden, "forbidden")
+	c.WantDayMarks(world.BudiID, world.Monday, "sick")
+}
+
+func TestOnlyADepartmentHasAHeadWhoCares(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	c.Want(c.Send(world.AdminID, "PATCH /groups/1", `{"head_cares":true}`), http.StatusBadRequest, "invalid_body")
+	c.Want(c.Send(coachID, "PATCH "+c.path(""), `{"head_cares":true}`), http.StatusForbidden, "forbidden")
+	wantCare := func(path string, want bool) {
+		t.Helper()
+		if got := c.Must(world.AdminID, "GET "+path, "").At("head_cares"); got != want {
+			t.Errorf("%s has head_cares %v, want %t", path, got, want)
+		}
+	}
+
+	created := c.Must(world.AdminID, "POST /groups", `{"name":"Asrama","kind":"department","head_cares":true}`)
+	dormitory := fmt.Sprint("/groups/", created.At("id"))
+	wantCare(c.path(""), false)
+	c.Form(world.AdminID, "/admin"+c.path(""), "name=Pramuka&kind=department&head_cares=true", http.StatusSeeOther)
+	wantCare(c.path(""), true)
+	c.Form(world.AdminID, "/admin"+c.path(""), "name=Pramuka&kind=department", http.StatusSeeOther)
+	wantCare(c.path(""), false)
+	wantCare(dormitory, true)
+
+	c.Must(world.AdminID, "PATCH "+dormitory, `{"kind":"class"}`)
+	c.Must(world.AdminID, "PATCH "+dormitory, `{"kind":"department"}`)
+	wantCare(dormitory, false)
+}

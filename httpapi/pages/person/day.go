@@ -136,7 +136,8 @@ func (p personDay) fill(tx *access.Scope, leaveCode string, d *PersonDay) (err e
 	}
 	// Offer the forms that the caller may send. If the day is too old to correct, show the limit instead.
 	d.IsLate = p.lateSession() != 0
-	d.MayExcuse = p.mayEnterLeave(tx)
+	d.MayRequest = onlyRequests(tx, user)
+	d.MayExcuse = !d.MayRequest && p.mayEnterLeave(tx)
 	forms := newLeaveForms(&d.Inputs)
 	d.Fixes = p.fixForms(tx, d.Inputs)
 	d.IsLocked, err = schoolday.IsLocked(tx, user, p.day)
@@ -144,9 +145,9 @@ func (p personDay) fill(tx *access.Scope, leaveCode string, d *PersonDay) (err e
 		return err
 	}
 	if d.IsLocked && !d.IsToday { // The buttons would offer only other days.
-		d.MayExcuse = false
+		d.MayExcuse, d.MayRequest = false, false
 	}
-	if earliest := tx.EarliestDayOf(user); len(d.Fixes) == 0 && p.day < earliest && !d.IsLocked {
+	if earliest := tx.EarliestDayOf(user); len(d.Fixes) == 0 && p.day < earliest && !d.IsLocked && !d.MayRequest {
 		d.DaysBack = int(tx.Today() - earliest)
 	}
 	// A check-in or check-out by hand is possible only on the day of the person's current session.

@@ -42,8 +42,10 @@ type PersonDay struct {
 	// MayExcuse reports whether the user may enter leave. IsLate reports whether the person was late, so that the page
 	// offers to print the slip that admits a late pupil to class.
 	MayExcuse, IsLate bool
-	IsToday           bool
-	IsRunning         bool // the day is in progress, and the user may check the person in
+	// MayRequest reports whether the user may only request leave, as the head of a dormitory may.
+	MayRequest bool
+	IsToday    bool
+	IsRunning  bool // the day is in progress, and the user may check the person in
 	// MayArrive and MayLeave report whether the page offers to check the person in, and to check the person out.
 	MayArrive, MayLeave bool
 }

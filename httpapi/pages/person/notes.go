@@ -27,7 +27,8 @@ import (
 // sheet (the dialog for entering leave; see package leave), departures, and changes to a note's end. A departure is a
 // note for leaving during the school day, either sent home ill or with a permit.
 
-// excuse stores the approved note from the leave sheet on a person's page, and redirects to its first day.
+// excuse stores the note from the leave sheet on a person's page, and redirects to its first day. The note is approved,
+// unless the caller may only request it.
 func excuse(r *page.Request, in *page.Form, _ *PersonPage) (page.Next, error) {
 	user, err := r.PathID()
 	if err != nil {
@@ -38,12 +39,36 @@ func excuse(r *page.Request, in *page.Form, _ *PersonPage) (page.Next, error) {
 		in.Values.Del("first")
 		in.Values.Del("last")
 	}
-	saved, err := leave.Create(r, in, user, attendance.Approved)
+	state, done := attendance.Approved, "note_saved"
+	err = r.Find(r.Context(), func(tx *access.Scope) error {
+		if onlyRequests(tx, user) {
+			state, done = attendance.Requested, "requested"
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, problem.NotDone(in.Key, err)
+	}
+
+	saved, err := leave.Create(r, in, user, state)
 	if err != nil {
 		return leave.AskAboutOverlap(r, in, aboutOtherDays(err))
 	}
-	then := in.OrReturn("note_saved", page.Done(schoolday.DayOf(user, saved.Days.Since), "note_saved"))
+	then := in.OrReturn(done, page.Done(schoolday.DayOf(user, saved.Days.Since), done))
 	return then.Naming(saved).Undoable(in.KeyFor("note")), nil
+}
+
+// onlyRequests reports whether the caller may request leave for another person, but not approve it, as the head of a
+// dormitory may.
+func onlyRequests(tx *access.Scope, user uint64) bool {
+	return user != tx.Viewer.ID && mayRequest(tx, user, tx.Today()) && !schoolday.MayExcuse(tx, user, tx.Today())
+}
+
+// mayRequest reports whether the caller may request leave for a person on a day.
+func mayRequest(tx *access.Scope, user uint64, day attendance.Day) bool {
+	dates := attendance.Dates{First: day, Last: day}
+	request := attendance.Note{UserID: user, Dates: dates, Code: attendance.Sick, State: attendance.Requested}
+	return facts.MayChange(tx, nil, request)
 }
 
 // aboutOtherDays turns the refusal of a stand-in, which names no day, into a refusal of the days of her note. Other
@@ -168,14 +193,18 @@ func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *Pe
 	case attendance.Permit.String():
 		code = attendance.Excused.String()
 	default:
-		if code == "" || !d.MayExcuse {
+		if code == "" || !(d.MayExcuse || d.MayRequest) {
 			return nil
 		}
 	}
 
 	user := p.user.ID
 	// Find the days to offer. Likely is the day to preselect.
-	isAllowed := func(day attendance.Day) bool { return schoolday.MayExcuse(tx, user, day) }
+	may := schoolday.MayExcuse
+	if d.MayRequest {
+		may = mayRequest
+	}
+	isAllowed := func(day attendance.Day) bool { return may(tx, user, day) }
 	days, err := register.ReadLeaveDays(tx, user, isAllowed)
 	if err != nil {
 		return err
@@ -197,7 +226,10 @@ func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *Pe
 	if p.user.Role != attendance.Student {
 		leave.AddKinds(sheet, timesheet.AnnualLeave, timesheet.OfficialTravel)
 	}
-	leave.AddKinds(sheet, timesheet.OnDuty)
+	sheet.IsRequest = d.MayRequest
+	if !sheet.IsRequest {
+		leave.AddKinds(sheet, timesheet.OnDuty)
+	}
 	leave.OfferDays(tx, days, sheet)
 	if !sheet.Open && isAllowed(p.day) {
 		sheet.Values.Set("first", p.day.String())
