@@ -142,3 +142,9 @@ const (
 	// ImprintLevel keeps a former [Label] or logo for the revisions that print it.
 	ImprintLevel = 20
 )
+
+// Level 21 is not released yet.
+const (
+	// RemovedScanLevel indexes the check-ins with an unknown badge, which may belong to a removed person.
+	RemovedScanLevel = 21
+)

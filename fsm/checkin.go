@@ -364,7 +364,9 @@ func (a *applier) indexCheckIn(event attendance.Event, tap attendance.Tap) error
 			return err
 		}
 	}
-	if tap.Reason == attendance.InactiveUser && a.level >= attendance.UndoLevel {
+	// A removal releases the person's badges, so her scans are those of an unknown card.
+	mayBeRemoved := tap.Reason == attendance.UnknownCard && a.level >= attendance.RemovedScanLevel
+	if mayBeRemoved || tap.Reason == attendance.InactiveUser && a.level >= attendance.UndoLevel {
 		if err := a.AddTurnedAway(event.Seq, tap); err != nil {
 			return err
 		}

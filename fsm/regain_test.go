@@ -123,6 +123,39 @@ func TestRegainedDayIsUnknownIfItsScanIsLost(t *testing.T) {
 	}
 }
 
+func TestRegainedDayIsUnknownIfTheScanOfARemovedPupilWasRejected(t *testing.T) {
+	for card, want := range map[string]attendance.Code{aCard: attendance.Unknown, "0000000099": attendance.Absent} {
+		w := newWeek(t, 2)
+		w.raise(attendance.Level)
+		gate := w.done(attendance.PutToken{Name: "gate", Hash: make([]byte, 32)})
+		w.done(identify(2, attendance.Card, aCard))
+		w.setClock(w.zone.At(w.monday, 6*60+50))
+		w.do(arrivalOf(2))
+		w.now += anHour
+		seq, tuesday := w.entered(attendance.RemoveUser{UserID: 2}), w.monday+1
+
+		w.setClock(w.zone.At(tuesday, 6*60+50))
+		w.do(arrivalOf(1), arrivalOf(3))
+		w.send(command(attendance.Resolve{Seq: w.readCard(gate, "scan", card).Seq}))
+		w.wantOpenReviews(0)
+		w.now += aDay
+
+		w.wantUndo(seq, "")
+		if got := w.firstCode(2, tuesday); got != want {
+			t.Errorf("after a scan of %s, the code is %v, want %v", card, got, want)
+		}
+		w.wantValidBackup()
+	}
+}
+
+func TestStoredLogIndexesNoCheckInsOfUnknownCards(t *testing.T) {
+	wantRuleChange(t, attendance.RemovedScanLevel, "0", "1", func(level uint32) any {
+		c := newGateAt(t, level)
+		c.readCard(1, "scan", aCard)
+		return c.rowsIn("turned_away")
+	})
+}
+
 func TestSilenceIsNoAbsenceIfTheLockoutExplainsIt(t *testing.T) {
 	for _, x := range []struct {
 		hasPhone, hasRollCall bool

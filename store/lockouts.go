@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -16,7 +17,8 @@ func keyTurnedAway(user uint64, day attendance.Day, seq uint64) []byte {
 	return append(appendDay(keySeq(user), day), keySeq(seq)...)
 }
 
-// AddTurnedAway indexes a check-in that was rejected, or awaits a review, because its user was inactive.
+// AddTurnedAway indexes a check-in that was rejected, or awaits a review, because its user was inactive. A check-in
+// with an unknown badge is indexed under the user 0.
 func (t *Tx) AddTurnedAway(seq uint64, tap attendance.Tap) error {
 	return t.put(bucketTurnedAway, keyTurnedAway(tap.UserID, tap.Day, seq), []byte{})
 }
@@ -118,8 +120,24 @@ func (r *ReadTx) wasLockedOut(user uint64, a attendance.Absence) (bool, error) {
 }
 
 // wasTurnedAway reports whether a user's inactive account turned a check-in away during a span, whatever was decided
-// about it later. The office may have rejected it only because she seemed to have left.
+// about it later. The office may have rejected it only because she seemed to have left. If she was removed, her badge
+// was unknown then.
 func (r *ReadTx) wasTurnedAway(user uint64, s attendance.Span) (bool, error) {
+	own, errOwn := r.turnedAwayDuring(user, s)
+	unknown, err := r.turnedAwayDuring(0, s)
+	if err := cmp.Or(errOwn, err); err != nil || len(own) > 0 {
+		return err == nil, err
+	}
+	for _, tap := range unknown {
+		if holder, err := r.HolderID(tap.Badge); err != nil || holder == user {
+			return err == nil, err
+		}
+	}
+	return false, nil
+}
+
+// turnedAwayDuring returns the check-ins of a span that are indexed under a user.
+func (r *ReadTx) turnedAwayDuring(user uint64, s attendance.Span) (all []attendance.Tap, _ error) {
 	first, _ := r.params.Zone.Day(s.From)
 	last, _ := r.params.Zone.Day(s.Until)
 	for k := range r.rows(bucketTurnedAway, keyTurnedAway(user, first, 0), idLen) {
@@ -128,13 +146,13 @@ func (r *ReadTx) wasTurnedAway(user uint64, s attendance.Span) (bool, error) {
 		}
 		e, err := r.Event(seqOf(k[idLen+dayLen:]))
 		if err != nil {
-			return false, err
+			return nil, err
 		}
 		if tap, _ := e.Detail.(attendance.Tap); s.Has(tap.At) {
-			return true, nil
+			all = append(all, tap)
 		}
 	}
-	return false, nil
+	return all, nil
 }
 
 // habitDays is how far checksInByHerself looks back. It is longer than a school holiday.

@@ -112,6 +112,9 @@ var replayMutants = []mutant{
 	fold("unindexed-to", "fsm/regain.go", "|| level < attendance.UndoLevel"),
 	fold("reversal", checkin, "a.level < attendance.ReversalLevel"),
 	fold("exit", "store/exits.go", "level < attendance.ExitLevel"),
+
+	// Level 21.
+	fold("removed-scan", checkin, "a.level >= attendance.RemovedScanLevel"),
 }
 
 var (
