@@ -145,6 +145,9 @@ const (
 
 // Level 21 is not released yet.
 const (
+	// ResumptionLevel makes the undo of a departure continue the groups that the person has on her last day, if they
+	// have changed since.
+	ResumptionLevel = 21
 	// RemovedScanLevel indexes the check-ins with an unknown badge, which may belong to a removed person.
 	RemovedScanLevel = 21
 )

@@ -294,3 +294,37 @@ func TestNewPupilStaysIfHerCheckInAwaitsAReview(t *testing.T) {
 	}
 	c.wantUndo(seq, "person 4")
 }
+
+// leaveSoon plans that a user of class 1 leaves the school, and returns the act and the first day without her.
+func (c classes) leaveSoon(user uint64) (seq uint64, end attendance.Day) {
+	end = c.today() + 10
+	return c.inAct(aDeparture, lastDay(user, end-1), takeOut(1, end, user)), end
+}
+
+func TestUndoOfADepartureKeepsAnEarlierHandover(t *testing.T) {
+	c := newRunningSchool(t)
+	seq, end := c.leaveSoon(7)
+	successor := moveTo(1, end-3, c.done(person(0, "new@x", teacher, true)))
+	successor.AsTeachers = true
+	c.done(successor)
+	c.done(takeOut(1, end-3, 7))
+
+	c.wantUndo(seq, "memberships 7")
+	if got := c.lists(store.Responsible, end); got != "[[8] [] []]" {
+		t.Errorf("teachers: %s", got)
+	}
+}
+
+func TestStoredLogUndoesADepartureIntoTheClassThatWasLeftSince(t *testing.T) {
+	wantRuleChange(t, attendance.ResumptionLevel, "[[1 2] [3 4] [5 6]]", "[[1] [2 3 4] [5 6]]", func(level uint32) any {
+		c := newClasses(t, level)
+		c.raise(level)
+		seq, end := c.leaveSoon(2)
+		move := moveTo(2, end-3, 2)
+		move.Until = end // An import ends the new class with the last day.
+		c.done(move)
+
+		c.undo(seq)
+		return c.lists(store.Member, end)
+	})
+}

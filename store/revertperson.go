@@ -63,7 +63,11 @@ func (p *planner) planPerson(user uint64, seqs []uint64) ([]Revert, error) {
 		return append(others, keptAccount(now)), nil
 	}
 
-	plan, err := p.revertChanges(now, changes)
+	revert := p.revertChanges
+	if p.act.Kind == attendance.DepartureAct && p.meta.Level >= attendance.ResumptionLevel {
+		revert = p.revertDeparture
+	}
+	plan, err := revert(now, changes)
 	if err != nil {
 		return nil, err
 	}

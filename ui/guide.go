@@ -84,7 +84,8 @@ var sections = map[string]string{
 	"Slips":       "people#password-slips",
 	"Promotion":   "school-year#a-new-school-year",
 
-	"PastQuestion": "school-year#dates-in-the-past",
+	"PastQuestion":      "school-year#dates-in-the-past",
+	"SuccessorQuestion": "school-year#leavers",
 
 	"SchoolTime":      "hours#school-time",
 	"Schedule":        "hours#school-hours",

@@ -49,20 +49,27 @@ func (all Departures) draft(s *access.Scope, d *classlist.Draft) error {
 // error, the same call continues with the people who are still active.
 func DepartAll(
 	ctx context.Context, c *access.Caller, key string, all Departures,
-) (leavers Picked, areDeactivated bool, _ error) {
+) (leavers Picked, d Departed, _ error) {
 	if err := CheckPast(ctx, c, key, all); err != nil {
-		return Picked{}, false, err
+		return Picked{}, Departed{}, err
 	}
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		areDeactivated = all.LastDay <= s.Today()
-		leavers, err = PickLeavers(s, all.Users)
-		return err
+		d.IsDeactivated = all.LastDay <= s.Today()
+		if leavers, err = PickLeavers(s, all.Users); err != nil {
+			return err
+		}
+		for _, u := range leavers.Users {
+			if err := d.add(s, Departure{User: u.ID, LastDay: all.LastDay}); err != nil {
+				return err
+			}
+		}
+		return nil
 	}); err != nil {
-		return Picked{}, false, problem.NotDone(key, err)
+		return Picked{}, Departed{}, problem.NotDone(key, err)
 	}
 
 	c.BeginAct(attendance.DepartureAct, key)
-	return leavers, areDeactivated, changeEach(ctx, c, leavers.IDs(), func(user uint64) error {
+	return leavers, d, changeEach(ctx, c, leavers.IDs(), func(user uint64) error {
 		_, err := depart(ctx, c, fmt.Sprint(key, ".", user), Departure{User: user, LastDay: all.LastDay})
 		return err
 	})

@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -81,14 +82,39 @@ func (x Departure) draft(s *access.Scope, d *classlist.Draft) error {
 	return classlist.Apply(d, joins...)
 }
 
+// Departed is the result of one or several departures.
+type Departed struct {
+	IsDeactivated bool   // the accounts have ended at once
+	Cancelled     []Plan // the moves and entries that were planned for after the last day
+}
+
+// add adds the plans that a departure is about to cancel.
+func (d *Departed) add(s *access.Scope, x Departure) error {
+	plans, err := PlansOf(s, x.User)
+	if err != nil {
+		return err
+	}
+	for _, p := range plans {
+		if p.To.User == x.User && p.Day > x.LastDay {
+			d.Cancelled = append(d.Cancelled, p)
+		}
+	}
+	return nil
+}
+
 // Depart stores a departure. If the last day is after today, the account ends by itself after that day. Otherwise
 // Depart deactivates it at once. All its commands are one act. After an error, a call with the same key continues.
-func Depart(ctx context.Context, c *access.Caller, key string, x Departure) (isDeactivated bool, _ error) {
+func Depart(ctx context.Context, c *access.Caller, key string, x Departure) (d Departed, err error) {
 	if err := CheckPast(ctx, c, key, x); err != nil {
-		return false, err
+		return Departed{}, err
 	}
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error { return d.add(s, x) }); err != nil {
+		return Departed{}, problem.NotDone(key, err)
+	}
+
 	c.BeginAct(attendance.DepartureAct, key)
-	return depart(ctx, c, key, x)
+	d.IsDeactivated, err = depart(ctx, c, key, x)
+	return d, err
 }
 
 // depart stores a departure that has passed [CheckPast].
@@ -114,7 +140,7 @@ func depart(ctx context.Context, c *access.Caller, key string, x Departure) (isD
 
 	if !isDeactivated {
 		// The account comes first, so that it ends even if the request is interrupted.
-		if err := setLastDay(ctx, c, key, x.User, x.LastDay); err != nil {
+		if err := setLastDay(ctx, c, key, x); err != nil {
 			return false, err
 		}
 		if err := joinAll(ctx, c, key, joins); err != nil {
@@ -159,72 +185,76 @@ func LatestDeparture(s *access.Scope, user uint64) (store.Act, error) {
 	return act, nil
 }
 
-// CancelDeparture cancels the planned last day of a user, who stays in the groups that would have ended with it. Unlike
-// an undo, it serves one of several people who leave together, and a graduate. After an error, a call with the same key
-// continues.
-func CancelDeparture(ctx context.Context, c *access.Caller, key string, user uint64) error {
-	return setLastDay(ctx, c, key, user, 0)
-}
-
-// setLastDay stores a future last day, or 0 for none. If that postpones the departure, it first extends the memberships
-// that end with the present last day. It refuses a user who has left meanwhile.
-func setLastDay(ctx context.Context, c *access.Caller, key string, user uint64, day attendance.Day) error {
-	var joins []attendance.Join
-	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		if err := s.Need(user); err != nil {
-			return err
+// setLastDay stores a future last day. If that postpones the departure, the person first gets her groups for the added
+// days, as if the earlier day had never been planned. It refuses a user who has left meanwhile.
+func setLastDay(ctx context.Context, c *access.Caller, key string, x Departure) error {
+	return changeInSteps(ctx, c, key, []uint64{x.User}, func(s *access.Scope) ([]attendance.Body, error) {
+		if err := s.Need(x.User); err != nil {
+			return nil, err
 		}
-		u, err := unchecked.Tx(s).User(user)
+		now, err := unchecked.Tx(s).Person(x.User)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		if !u.Active {
-			return problem.InvalidField("active", invalid.Deactivated)
+		if !now.User.Active {
+			return nil, problem.InvalidField("active", invalid.Deactivated)
 		}
-		joins, err = extensions(unchecked.Tx(s), u, day)
-		return err
-	}); err != nil {
-		return problem.NotDone(key, err)
-	}
-
-	if err := joinAll(ctx, c, key+".stay", joins); err != nil {
-		return err
-	}
-	_, err := c.Change(ctx, key, attendance.PutUser{UserID: user, LastDay: &day})
-	if err != nil && len(joins) > 0 {
-		return partly(key, err)
-	}
-	return err
+		commands, err := x.postponement(unchecked.Tx(s), now)
+		if err != nil {
+			return nil, err
+		}
+		return append(commands, attendance.PutUser{UserID: x.User, LastDay: &x.LastDay}), nil
+	})
 }
 
-// extensions returns the commands that extend the memberships that end with the last day of u. They then end with day,
-// or never if day is 0.
-func extensions(tx *store.ReadTx, u attendance.User, day attendance.Day) (joins []attendance.Join, _ error) {
-	added := (u.LastDay + 1).Onwards()
-	if day != 0 {
-		added.Until = day + 1
-	}
-	if u.LastDay == 0 || added.IsEmpty() {
+// postponement returns the commands that give the person now her groups from her present last day up to x.LastDay.
+func (x Departure) postponement(tx *store.ReadTx, now store.Person) ([]attendance.Body, error) {
+	if now.User.LastDay == 0 || now.User.LastDay >= x.LastDay {
 		return nil, nil
 	}
-
-	all, err := Memberships(tx, u.ID)
+	resumption, err := tx.PlanResumption(now)
 	if err != nil {
 		return nil, err
 	}
-	for _, m := range all {
-		if m.Until == added.Since && !m.Archived {
-			joins = append(joins, attendance.Join{
-				GroupID: m.ID, Users: []uint64{u.ID}, AsTeachers: m.As == TeacherRole, DayRange: added,
-				KeepsClasses: true,
-			})
+
+	wanted := seating{tx: tx}
+	added := attendance.DayRange{Since: now.User.LastDay + 1, Until: x.LastDay + 1}
+	for _, m := range resumption.Memberships {
+		for _, days := range m.Days.Within(added) {
+			if err := wanted.add(seatOf(m), days); err != nil {
+				return nil, err
+			}
 		}
 	}
-	return joins, nil
+	return wanted.commands(), nil
 }
 
-// leaveClassesAsStaff takes a pupil out of her classes from today on, if b makes her a member of the staff. It does
-// nothing if the state machine will refuse b.
+// LostAsStaff returns the present and planned classes that a pupil leaves if b makes her a member of the staff, and her
+// planned moves into them. It returns nothing if the state machine will refuse b.
+func LostAsStaff(s *access.Scope, b attendance.PutUser) (classes []uint64, moves []Plan, _ error) {
+	if b.Role == 0 || b.Role == attendance.Student {
+		return nil, nil, nil
+	}
+	tx := unchecked.Tx(s)
+	plans, errPlans := PlansOf(s, b.UserID)
+	stays, errStays := staysOf(tx, b.UserID)
+	u, err := tx.User(b.UserID)
+	if err := cmp.Or(errPlans, errStays, err); err != nil {
+		return nil, nil, err
+	}
+	if u.Role != attendance.Student || u.Erased || tx.Taken(b.Apply(u)) != 0 {
+		return nil, nil, nil
+	}
+
+	for _, m := range stays {
+		if m.Until > s.Today() && !slices.Contains(classes, m.ID) {
+			classes = append(classes, m.ID)
+		}
+	}
+	return classes, slices.DeleteFunc(plans, func(p Plan) bool { return !slices.Contains(classes, p.To.Group) }), nil
+}
+
+// leaveClassesAsStaff takes a pupil out of the classes of [LostAsStaff], from today on.
 func leaveClassesAsStaff(ctx context.Context, c *access.Caller, key string, b attendance.PutUser) error {
 	if b.Role == 0 || b.Role == attendance.Student {
 		return nil
@@ -232,21 +262,11 @@ func leaveClassesAsStaff(ctx context.Context, c *access.Caller, key string, b at
 
 	var joins []attendance.Join
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		u, err := unchecked.Tx(s).User(b.UserID)
-		if err != nil || u.Role != attendance.Student || u.Erased || unchecked.Tx(s).Taken(b.Apply(u)) != 0 {
-			return err
+		classes, _, err := LostAsStaff(s, b)
+		for _, class := range classes {
+			joins = append(joins, leaving(class, b.UserID, store.Member, s.Today()))
 		}
-		stays, err := staysOf(unchecked.Tx(s), u.ID)
-		if err != nil {
-			return err
-		}
-		for _, m := range stays {
-			isListed := slices.ContainsFunc(joins, func(b attendance.Join) bool { return b.GroupID == m.ID })
-			if m.Until > s.Today() && !isListed {
-				joins = append(joins, leaving(m.ID, u.ID, store.Member, s.Today()))
-			}
-		}
-		return nil
+		return err
 	}); err != nil && !errors.Is(err, store.ErrNotFound) {
 		return problem.NotDone(key, err)
 	}

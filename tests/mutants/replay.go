@@ -114,6 +114,7 @@ var replayMutants = []mutant{
 	fold("exit", "store/exits.go", "level < attendance.ExitLevel"),
 
 	// Level 21.
+	fold("resumption", undoPerson, "p.meta.Level >= attendance.ResumptionLevel"),
 	fold("removed-scan", checkin, "a.level >= attendance.RemovedScanLevel"),
 }
 

@@ -91,6 +91,67 @@ func TestLastDayCanBeChangedAndCancelled(t *testing.T) {
 	s.WantWords(world.AdminID, "/admin/people/3", "!"+texttest.English(t, "person.stays"), "!inactive")
 }
 
+func TestCancelledLastDayAsksWhoHasTheClass(t *testing.T) {
+	t.Parallel()
+	const path, successor = "/admin/people/2/active", world.GoneID + 1
+	for _, answer := range []int{world.TeacherID, successor} {
+		s := world.NewSchool(t)
+		s.Must(world.AdminID, "POST /users", `{"name":"Wulan","role":"teacher"}`)
+		planLastDay(s, world.TeacherID, "2026-11-27", http.StatusSeeOther)
+		s.Must(world.AdminID, "POST /groups/1/join",
+			fmt.Sprintf(`{"users":[%d],"as_teachers":true,"since":"2026-11-28"}`, successor))
+
+		question := s.Posted(path, "active=stays", http.StatusOK)
+		world.WantParts(t, world.WordsOf(question), "Guru stays. Who has X-1 from 28 Nov 2026?", "Wulan")
+		s.WantWords(world.AdminID, "/admin/people/2", "Last day at school: 27 Nov 2026")
+
+		s.Form(world.AdminID, path, fmt.Sprint("active=stays&teacher.1=", answer), http.StatusSeeOther)
+		s.WantWords(world.AdminID, "/admin/people/2", "!Last day at school:")
+		got := s.Must(world.AdminID, "GET /groups/1?date=2026-11-30", "").At("teachers")
+		if fmt.Sprint(got) != fmt.Sprint([]int{answer}) {
+			t.Errorf("after the answer %d, the teachers are %v", answer, got)
+		}
+	}
+}
+
+func TestLastDayNamesTheMoveThatItCancelsAndGivesItBack(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchool(t)
+	s.Form(world.AdminID, "/admin/people/3/class", "class=2&on=2026-12-01", http.StatusSeeOther)
+	planned := accountOf(s, world.AniID)
+
+	const path, move = "/admin/people/3/active", "Ani moves to X-2 on 1 Dec 2026"
+	for _, leave := range []func() string{
+		func() string { return confirmationOf(s, path, "active=false&last_day=2026-11-27") },
+		func() string {
+			return s.Posted("/admin/people/leavers", "pick.3=on&last_day=2026-11-27", http.StatusOK)
+		},
+	} {
+		world.WantParts(t, leave(), "No longer planned: "+move)
+		world.WantParts(t, confirmationOf(s, path, "active=stays"), "Planned: "+move)
+		if got := accountOf(s, world.AniID); got != planned {
+			t.Errorf("the account is %s, want %s", got, planned)
+		}
+	}
+}
+
+func TestPupilWhoJoinsTheStaffIsToldWhichClassesEnd(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchool(t)
+	s.Form(world.AdminID, "/admin/people/3/class", "class=2&on=2026-12-01", http.StatusSeeOther)
+	world.WantParts(t, confirmationOf(s, "/admin/people/3", "name=Ani&was.name=Ani&role=teacher&was.role=student"),
+		"bukan lagi siswa", "X-1, X-2", "No longer planned: Ani moves to X-2")
+}
+
+// confirmationOf sends an administrator's form, and returns the page to which it leads. Only the details of its
+// success message are in English.
+func confirmationOf(s world.School, path, form string) string {
+	s.T.Helper()
+	r := s.Do(world.AdminID, "POST", path, form, "Content-Type", world.FormMedia, "Accept-Language", "en")
+	s.Want(r, http.StatusSeeOther, "")
+	return string(s.Follow(world.AdminID, r).Bytes)
+}
+
 func TestLastDayOutlastsALockButNotAnEarlierDeparture(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)

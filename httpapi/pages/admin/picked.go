@@ -164,7 +164,7 @@ func readLeavers(r *page.Request, d *LeaversPage) error {
 	})
 }
 
-// readLeaversUndo reads the button that undoes the departures that were just saved.
+// readLeaversUndo reads the button that undoes the departures that were just saved, and the plans that they cancelled.
 func readLeaversUndo(r *page.Request, d *LeaversPage) error {
 	if len(d.Picked.People) == 0 {
 		return nil
@@ -174,7 +174,8 @@ func readLeaversUndo(r *page.Request, d *LeaversPage) error {
 			return err
 		}
 		d.Undo.Return = d.Picked.List
-		return nil
+		d.Cancelled, err = page.PlanTexts(tx, page.LangOf(r.Request), d.cancelled)
+		return err
 	})
 }
 
@@ -193,11 +194,12 @@ func departPicked(r *page.Request, in *page.Form, d *LeaversPage) (page.Next, er
 	}
 
 	all := people.Departures{Users: ids, LastDay: lastDay}
-	leavers, areDeactivated, err := people.DepartAll(r.Context(), r.Caller, in.KeyFor("leave"), all)
+	leavers, departed, err := people.DepartAll(r.Context(), r.Caller, in.KeyFor("leave"), all)
 	if err != nil {
 		return nil, err
 	}
-	d.Saved, d.AreDeactivated = lastDay.Time(), areDeactivated
+	d.Saved, d.AreDeactivated = lastDay.Time(), departed.IsDeactivated
+	d.cancelled = departed.Cancelled
 	setPicked(r, leavers, &d.Picked)
 	return page.Stay(http.StatusOK), nil
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/httpapi/pages/devices"
+	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -32,6 +33,9 @@ type LeaversPage struct {
 	Saved          time.Time
 	AreDeactivated bool
 	Undo           ui.Undo
+	Cancelled      []string // the plans that the departures have cancelled, in words
+
+	cancelled []people.Plan
 }
 
 // ReturnsPage asks for the day on which some people who have left come back, and then shows the result.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/structure"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -35,6 +36,9 @@ type Details struct {
 	Hours []attendance.Hours    // school hours, with the times from which a person is late and absent
 	Week  attendance.Week       // the weekdays that differ from hours are listed after it
 	At    attendance.Millis     // an instant, such as that of a check-in
+
+	Planned   []people.Plan // what is planned afterwards
+	Cancelled []people.Plan // the plans that the form has cancelled as a side effect
 
 	from, until attendance.Bound // the hours of a leave; either may be unset
 
@@ -242,7 +246,12 @@ func (d Details) Text(tx structure.Reader, lang ui.Lang) (string, error) {
 		at := Zone(tx.Params().Zone).Local(d.At)
 		parts = append(parts, lang.Date(at), lang.Time(at))
 	}
-	return JoinSome(parts, " · "), nil
+	planned, errPlanned := plansText(tx, lang, "plan.planned", d.Planned)
+	cancelled, err := plansText(tx, lang, "plan.cancelled", d.Cancelled)
+	if err := errors.Join(errPlanned, err); err != nil {
+		return "", err
+	}
+	return JoinSome(append(parts, planned, cancelled), " · "), nil
 }
 
 // otherWeekdays lists the weekdays whose sessions differ from the usual hours, such as "Friday 07:00–11:00".

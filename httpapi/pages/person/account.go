@@ -67,8 +67,7 @@ func activateUser(r *page.Request, in *page.Form, d *PersonPage) (page.Next, err
 	case "false":
 		return deactivate(r, in, id)
 	case "stays":
-		then := page.Done(admin.UserPath(id), "stays").Naming(page.Details{User: id})
-		return then, people.CancelDeparture(r.Context(), r.Caller, in.KeyFor("stay"), id)
+		return cancelLastDay(r, in, id)
 	}
 	return nil, problem.InvalidField("active", invalid.NotBoolean)
 }
@@ -87,12 +86,12 @@ func deactivate(r *page.Request, in *page.Form, id uint64) (page.Next, error) {
 	}
 	departure := people.Departure{User: id, LastDay: lastDay}
 
-	isDeactivated, err := people.Depart(r.Context(), r.Caller, key, departure)
+	departed, err := people.Depart(r.Context(), r.Caller, key, departure)
 	if err != nil {
 		return nil, err
 	}
-	saved := page.Details{User: id, Days: lastDay.Only()}
-	if !isDeactivated {
+	saved := page.Details{User: id, Days: lastDay.Only(), Cancelled: departed.Cancelled}
+	if !departed.IsDeactivated {
 		return page.Done(admin.UserPath(id), "leaves_later").Naming(saved), nil
 	}
 	return page.Done(admin.UserPath(id), "left_school").Naming(saved), nil
@@ -170,11 +169,23 @@ func editUser(r *page.Request, in *page.Form, d *PersonPage) (page.Next, error) 
 	if err := in.Done(); err != nil {
 		return nil, err
 	}
-	if !b.IsEmpty() {
-		_, err = people.ChangeUser(r.Context(), r.Caller, in.KeyFor("edit"), b)
+
+	then := page.Done(admin.UserPath(id), "person_changed").Naming(page.Details{User: id})
+	if b.IsEmpty() {
+		return then, nil
 	}
-	return page.Done(admin.UserPath(id), "person_changed").Naming(page.Details{User: id}), admin.WithOwner(r,
-		&d.Account.PersonForm, err)
+	if err := r.Find(r.Context(), func(tx *access.Scope) error {
+		classes, plans, err := people.LostAsStaff(tx, b)
+		if len(classes) > 0 {
+			saved := page.Details{User: id, Groups: classes, Cancelled: plans}
+			then = page.Done(admin.UserPath(id), "joined_staff").Naming(saved)
+		}
+		return err
+	}); err != nil {
+		return nil, err
+	}
+	_, err = people.ChangeUser(r.Context(), r.Caller, in.KeyFor("edit"), b)
+	return then, admin.WithOwner(r, &d.Account.PersonForm, err)
 }
 
 func eraseUser(r *page.Request, in *page.Form, d *PersonPage) (page.Next, error) {

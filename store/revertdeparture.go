@@ -1,0 +1,175 @@
+package store
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// This file decides which groups a person has if her departure does not happen. The rule is the same whether the
+// departure is undone, or its last day is cancelled or postponed. A track (revertgroups.go) gets the days back that the
+// departure took, including the moves that were planned. If the track has changed since, the change continues instead.
+//
+// For example, Ani is to move from 7A to 7B on 1 February, and then gets the last day 22 January. Without that day, she
+// moves as planned. If an import has meanwhile put her into 7C, she stays in 7C.
+
+// Resumption describes a person whose planned last day is taken back.
+type Resumption struct {
+	Memberships []Membership
+	// Withheld contains the days that she does not get back, because the group is deleted or full, or has a successor
+	// for its teacher.
+	Withheld []Membership
+	// LastDay is a later last day that the departure had replaced, such as that of a graduation, or 0.
+	LastDay attendance.Day
+}
+
+// PlanResumption returns the person now without her planned last day.
+func (r *ReadTx) PlanResumption(now Person) (Resumption, error) {
+	before, err := r.beforeLastDay(now.User)
+	if err != nil {
+		return Resumption{}, err
+	}
+	p := r.newPlanner(Act{})
+	tracks, err := p.tracksOf(before, now)
+	if err != nil {
+		return Resumption{}, err
+	}
+
+	x := personPlan{Person: now}
+	x.Memberships = slices.Clone(now.Memberships)
+	result := Resumption{LastDay: before.User.PlannedLastDay()}
+	for _, track := range tracks {
+		withheld, err := p.resume(&x, track, before, (now.User.LastDay + 1).Onwards())
+		if err != nil {
+			return Resumption{}, err
+		}
+		result.Withheld = append(result.Withheld, withheld...)
+	}
+	result.Memberships = x.Memberships
+	return result, nil
+}
+
+// daysAtSchool returns the days from since up to the planned last day of u, if she has one.
+func daysAtSchool(since attendance.Day, u attendance.User) attendance.DayRange {
+	if last := u.PlannedLastDay(); last != 0 {
+		return attendance.DayRange{Since: since, Until: last + 1}
+	}
+	return since.Onwards()
+}
+
+// beforeLastDay returns u as she was before the departures that have led to her last day. It returns the zero value if
+// that state is unknown, as for a graduate, or has an even earlier last day.
+func (r *ReadTx) beforeLastDay(u attendance.User) (before Person, _ error) {
+	day := u.LastDay
+	for _, seq := range slices.Backward(r.personChangeSeqs(u.ID)) {
+		act, err := r.ActOf(seq)
+		if err != nil && !errors.Is(err, ErrNotFound) {
+			return Person{}, err
+		}
+		if act.Kind != attendance.DepartureAct || act.IsUndone() {
+			continue
+		}
+		c, err := get(r.tx, bucketReplaced, keyReplaced(u.ID, seq, replacedPerson), decodePersonChange)
+		if err != nil {
+			return Person{}, err
+		}
+		if c.after.User.PlannedLastDay() != day {
+			break
+		}
+		before, day = c.before, c.before.User.PlannedLastDay()
+		if day == 0 {
+			return before, nil
+		}
+	}
+	if day <= u.LastDay {
+		return Person{}, nil
+	}
+	return before, nil
+}
+
+// resume gives x the days of a track back that follow her departure. before is the person before it, or zero. resume
+// returns the days that x cannot get.
+func (p *planner) resume(
+	x *personPlan, track []seat, before Person, days attendance.DayRange,
+) (withheld []Membership, _ error) {
+	if differOn(days.Since-1, track, x.Person, before) {
+		before = x.continued(daysAtSchool(days.Since, before.User))
+	}
+	// The departure has left no day in the track, so any day that x has there is a later change, and stays.
+	c := personChange{before: before, after: Person{lists: x.lists}}
+	unchanged := days.Within(attendance.DayRange{Until: firstChange(track, x.Person, c.after, days.Since)})
+	possible, err := p.revertibleDays(x.Person, track, c, days.Since)
+	if err != nil {
+		return nil, err
+	}
+	if err := x.revertTrack(track, c, possible.Within(days)); err != nil {
+		return nil, err
+	}
+
+	for _, s := range track {
+		if lost := before.daysIn(s.group, s.part).Within(unchanged).Minus(x.daysIn(s.group, s.part)); len(lost) > 0 {
+			withheld = append(withheld, Membership{s.group, s.part, x.User.ID, lost})
+		}
+	}
+	return withheld, nil
+}
+
+// differOn reports whether two people differ in a track on a day.
+func differOn(day attendance.Day, track []seat, a, b Person) bool {
+	return firstChange(track, a, b, day) == day
+}
+
+// continued returns a person with the memberships that p has just before some days, and keeps them for those days.
+func (p Person) continued(days attendance.DayRange) (next Person) {
+	for _, m := range p.Memberships {
+		if m.Days.Overlaps((days.Since - 1).Only()) {
+			m.Days = attendance.DaySet{days}
+			next.Memberships = append(next.Memberships, m)
+		}
+	}
+	return next
+}
+
+// revertDeparture is revertChanges for the changes of a departure. It resumes the tracks that have changed since.
+func (p *planner) revertDeparture(now Person, changes []personChange) (personPlan, error) {
+	before, after := changes[0].before, changes[len(changes)-1].after
+	end := firstChange(seatsOf(before, after), before, after, 0)
+	if after.User.LastDay != 0 {
+		end = after.User.LastDay + 1
+	}
+	days := daysAtSchool(end, before.User)
+	if days.IsEmpty() { // The act has taken no day, as when it has only locked the account or postponed its end.
+		return p.revertChanges(now, changes)
+	}
+
+	tracks, err := p.tracksOf(before, now)
+	if err != nil {
+		return personPlan{}, err
+	}
+	changed := slices.DeleteFunc(tracks, func(track []seat) bool { return !differOn(end-1, track, now, after) })
+	x, err := p.revertChanges(now, withoutSeats(changes, slices.Concat(changed...)))
+	if err != nil {
+		return personPlan{}, err
+	}
+	for _, track := range changed {
+		if _, err := p.resume(&x, track, before, days.Within(daysAtSchool(end, x.User))); err != nil {
+			return personPlan{}, err
+		}
+		isEnded := firstChange(track, before, after, end) != attendance.Forever
+		isRestored := firstChange(track, before, x.Person, end) == attendance.Forever
+		x.keepsMemberships = x.keepsMemberships || isEnded && !isRestored
+	}
+	return x, nil
+}
+
+// withoutSeats returns the changes without some memberships.
+func withoutSeats(changes []personChange, seats []seat) (rest []personChange) {
+	isOmitted := func(m Membership) bool { return slices.Contains(seats, seat{m.Group, m.Part}) }
+	for _, c := range changes {
+		c.before.Memberships = slices.DeleteFunc(slices.Clone(c.before.Memberships), isOmitted)
+		c.after.Memberships = slices.DeleteFunc(slices.Clone(c.after.Memberships), isOmitted)
+		rest = append(rest, c)
+	}
+	return rest
+}
