@@ -6206,11 +6206,13 @@ components:
             properties:
               what:
                 type: string
-                enum: [departure, class, membership, account, badge, person, group, roll_call, mark, check_in, note,
-                  correction, duty, guardian, earlier_totals]
+                enum: [departure, class, membership, account, password, badge, person, group, roll_call, mark, check_in,
+                  note, photo, correction, duty, guardian, earlier_totals]
                 description: >-
                   What is reverted. With person and group, the undo removes one that the act created. With class, a
-                  pupil returns to a class. A mark is an observation.
+                  pupil returns to a class. A mark is an observation. A password that an import has set always stays,
+                  and is also listed after the undo. The photo of a deleted note stays deleted. It is listed if the
+                  note had one, or is too old to tell.
               user_id: {type: integer, description: 'Person concerned, if the caller may see her.', examples: [7]}
               group_id:
                 type: integer

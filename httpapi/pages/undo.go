@@ -197,7 +197,11 @@ func undoAct(r *page.Request, in *page.Form, d *UndoPage) (page.Next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return then.Naming(aboutAct(p)), nil
+	about := aboutAct(p)
+	if p.KeptPasswords() > 0 {
+		about.Label = "import.passwords_stay"
+	}
+	return then.Naming(about), nil
 }
 
 // concludeUndo returns to the page that has offered the undo. If that is unknown, it shows the undone act.

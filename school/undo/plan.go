@@ -11,13 +11,16 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Plan describes what undoing an act would do now. The plan of an undone act has no changes.
+// Plan describes what undoing an act would do now. The plan of an undone act has only the passwords that stay.
 type Plan struct {
 	Act
 	Changes []Change
 	Closed  []recap.Selection // the closed months that the undo affects
 
 	needsClosing bool // one of them must be closed again first
+
+	revived map[uint64]uint64 // by deleted note that returns: the UserID of its Change
+	lost    []Change          // the part of Changes that no step reports; see lost.go
 }
 
 // Change is one thing that an undo reverts, or that stays.
@@ -38,6 +41,7 @@ const (
 	Class      What = "class"      // a pupil returns to a class
 	Membership What = "membership" // any other change of a person's groups
 	Account    What = "account"    // a person's name, role or numbers
+	Password   What = "password"   // a password that an import has set; it always stays
 	Badge      What = "badge"      // a linked card or PIN is free again
 	Person     What = "person"     // a person whom the act created is removed
 	Group      What = "group"      // a group that the act created is deleted
@@ -45,6 +49,7 @@ const (
 	Mark       What = "mark" // what a roll call says about one person
 	CheckIn    What = "check_in"
 	Note       What = "note"
+	Photo      What = "photo" // the photo of a deleted note; it always stays deleted
 	Correction What = "correction"
 	Duty       What = "duty"
 	Guardian   What = "guardian"
@@ -53,8 +58,8 @@ const (
 
 // Whats has all subjects, in the order in which a page lists them.
 var Whats = []What{
-	Departure, Class, Membership, Account, Badge, Person, Group, RollCall, Mark, CheckIn, Note, Correction, Duty,
-	Guardian, Totals,
+	Departure, Class, Membership, Account, Password, Badge, Person, Group, RollCall, Mark, CheckIn, Note, Photo,
+	Correction, Duty, Guardian, Totals,
 }
 
 var whatOfFact = map[attendance.FactKind]What{
@@ -73,6 +78,10 @@ func Read(s *access.Scope, ref Ref) (Plan, error) {
 	if err != nil {
 		return Plan{}, err
 	}
+	if p.lost, err = p.losses(unchecked.Tx(s)); err != nil {
+		return Plan{}, err
+	}
+	p.Changes = append(p.Changes, p.lost...)
 	p.needsClosing, err = p.hasOtherChanges(s)
 	return p, err
 }
@@ -88,7 +97,7 @@ func plan(s *access.Scope, act Act) (Plan, error) {
 
 // checkReverts returns the plan that consists of some reverts of an act, or a problem unless the caller may make them.
 func checkReverts(s *access.Scope, act Act, reverts []store.Revert) (Plan, error) {
-	p, closed := Plan{Act: act}, newClosedMonths(s)
+	p, closed := Plan{Act: act, revived: map[uint64]uint64{}}, newClosedMonths(s)
 	since, _ := s.Params().Zone.Day(act.At)
 	for _, x := range reverts {
 		change, err := describe(s, x)
@@ -101,6 +110,9 @@ func checkReverts(s *access.Scope, act Act, reverts []store.Revert) (Plan, error
 		p.Changes = append(p.Changes, change)
 		if x.Stays {
 			continue
+		}
+		if change.What == Note && x.After.Fact.Content == nil {
+			p.revived[x.Before.Fact.ID] = change.UserID
 		}
 		if err := checkRevert(s, act, x); err != nil {
 			return Plan{}, err

@@ -71,7 +71,7 @@ func (u *undoing) begin(ctx context.Context) error {
 			_, err = facts.Answered(s, u.c, u.key, u.body())
 			return err
 		}
-		u.done.Changes = nil
+		u.done.Changes = slices.Clone(u.whole.lost)
 		first, err = u.checkStep(s, u.whole.Act)
 		return err
 	})

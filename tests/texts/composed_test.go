@@ -86,7 +86,7 @@ func ofOutcomes(s *source) map[string]values {
 		"happened.end.*": s.from("school/register", "Ending").but("edited"),
 		"undo.heading.*": s.from(rules, "actNames"),
 		"undo.deletes.*": s.among("school/undo", "roll_call note correction"),
-		"undo.reverts.*": s.from("school/undo", "What"),
+		"undo.reverts.*": s.from("school/undo", "What").but("password photo"),
 
 		"did.*": direct.and(s.among(pages, indirect), s.among(rules, reviews), requests, notes),
 		"problem.*": s.among(pages, problems).and(s.among("ui", "own_server"), s.among(rules, "duplicate"),

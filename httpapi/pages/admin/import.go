@@ -179,6 +179,9 @@ func (s *Pages) readImported(r *page.Request, job jobs.Job, result roster.Result
 		}
 
 		d.IsUndone = tx.IsUndone(result.Seq)
+		if d.IsUndone {
+			return readKeptPasswords(tx, result, d)
+		}
 		isOffered, err := undo.Offered(tx, undo.Press(result.Seq))
 		if err != nil || !isOffered {
 			return err
@@ -190,13 +193,27 @@ func (s *Pages) readImported(r *page.Request, job jobs.Job, result roster.Result
 		if plan.Reverted() > 0 {
 			d.Undo = ui.Undo{Seq: result.Seq, Label: "import.undo"}
 		}
-		d.IsInUse = plan.Reverted() < len(plan.Changes)
+		d.IsInUse = plan.Reverted()+plan.KeptPasswords() < len(plan.Changes)
 		return nil
 	}); err != nil {
 		return err
 	}
 	d.Origin.File, d.Origin.At = result.FileName, job.CreatedAt.In(live.Now.Location())
 	return s.AddNextStep(r)
+}
+
+// readKeptPasswords reads which of the passwords of an undone import still apply.
+func readKeptPasswords(tx *access.Scope, result roster.Result, d *ImportJob) error {
+	plan, err := undo.Read(tx, undo.Press(result.Seq))
+	if err != nil {
+		return err
+	}
+	slips, err := rowsWithSlips(tx, result)
+	if err != nil {
+		return err
+	}
+	d.KeepsPasswords, d.KeepsSlips = plan.KeptPasswords() > 0, len(slips) > 0
+	return nil
 }
 
 // confirmImport applies a dry run. If the form has changed an answer or how to read the file, it checks the file again

@@ -153,6 +153,26 @@ func TestImportThatCannotBeUndoneLeadsToTheRightFile(t *testing.T) {
 	w.WantPage(w.Get(world.AdminID, "/admin/people/import?on=2026-11-02"), http.StatusOK, `value="2026-11-02"`)
 }
 
+func TestUndoOfAnImportNamesThePasswordsThatStay(t *testing.T) {
+	t.Parallel()
+	w := world.NewImportWorld(t)
+	s := world.School{World: w.World}
+	w.ImportFile("nama guru,nip\nDewi,1\n", "generate_passwords=true")
+	report := w.Next(w.Preview("nama guru,nip,wali kelas\nDewi,1,8A\nLina,2,\n", "passwords", "all"), "")
+	seq := regexp.MustCompile(`action="/undo/(\d+)"`).FindStringSubmatch(s.Page(world.AdminID, report))[1]
+
+	s.WantWords(world.AdminID, report, "!cannot be undone")
+	s.WantWords(world.AdminID, "/undo/"+seq, "Dewi", "the password from this import stays")
+	for _, route := range []string{"POST /events/" + seq + "/undo", "GET /events/" + seq + "/undo"} {
+		got := string(s.Must(world.AdminID, route, "").Bytes)
+		world.WantParts(t, got, `{"what":"password","user_id":7,"stays":true}`)
+		world.WantAbsent(t, got, `"password","user_id":8`)
+	}
+
+	world.WantParts(t, s.Page(world.AdminID, report), "was undone", "passwords from this import stay", report+"/slips")
+	s.WantWords(world.AdminID, report+"/slips", "Dewi", "!Lina")
+}
+
 func TestNewHomeroomTeacherReplacesTheOldOne(t *testing.T) {
 	t.Parallel()
 	const header = "nama guru,nip,wali kelas\n"

@@ -44,6 +44,10 @@ type ImportJob struct {
 	Undo     ui.Undo
 	IsUndone bool
 	IsInUse  bool // an undo would leave some of the changes, because they were used or changed since
+
+	// After the undo, KeepsPasswords reports whether earlier people still have a password from the import, and
+	// KeepsSlips whether any slip is left to print.
+	KeepsPasswords, KeepsSlips bool
 }
 
 // ImportOrigin contains the file, the time and the author of an import. File may be "".

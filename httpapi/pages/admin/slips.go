@@ -2,6 +2,7 @@ package admin
 
 import (
 	"cmp"
+	"errors"
 	"maps"
 	"slices"
 
@@ -17,6 +18,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/imports/roster"
 	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -32,17 +34,23 @@ func (s *Pages) readSlips(r *page.Request, d *Slips) error {
 	if err != nil {
 		return err
 	}
+	var rows []roster.Row
+	if err := r.ReadState(func(tx *access.Scope) (err error) {
+		rows, err = rowsWithSlips(tx, result)
+		return err
+	}); err != nil {
+		return err
+	}
+
 	// Group the slips by class, each in the order of the names.
-	names.Sort(result.Items, func(row roster.Row) string { return row.Name })
+	names.Sort(rows, func(row roster.Row) string { return row.Name })
 	byClass := make(map[string][]Slip)
-	for _, row := range result.Items {
+	for _, row := range rows {
 		if row.Role != attendance.Student.String() {
 			row.Class = "" // A teacher's slip must not be handed out with those of a class.
 		}
-		if row.Password != "" {
-			slip := Slip{Name: row.Name, Class: row.Class, Login: row.Login, Password: row.Password}
-			byClass[row.Class] = append(byClass[row.Class], slip)
-		}
+		slip := Slip{Name: row.Name, Class: row.Class, Login: row.Login, Password: row.Password}
+		byClass[row.Class] = append(byClass[row.Class], slip)
 	}
 	d.Back = paths.Imports + job.ID
 	classes := slices.Collect(maps.Values(byClass))
@@ -59,6 +67,24 @@ func (s *Pages) readSlips(r *page.Request, d *Slips) error {
 	}
 	pieces, d.Parts = page.ChoosePart(choice, pieces, describe, d.Back+"/slips")
 	return s.FillSlips(r, d, pieces...)
+}
+
+// rowsWithSlips returns the rows of an import that have a generated password. It omits the people who were removed
+// since, as by an undo. A node that is behind may not know a new person yet.
+func rowsWithSlips(tx *access.Scope, result roster.Result) (rows []roster.Row, _ error) {
+	for _, row := range result.Items {
+		if row.Password == "" {
+			continue
+		}
+		u, err := tx.User(row.ID)
+		if err != nil && !errors.Is(err, store.ErrNotFound) {
+			return nil, err
+		}
+		if !u.Removed {
+			rows = append(rows, row)
+		}
+	}
+	return rows, nil
 }
 
 // FillSlips adds the QR codes to the slips of some classes, and spreads the slips over sheets. If phones need the

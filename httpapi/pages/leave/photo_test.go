@@ -2,6 +2,7 @@ package leave_test
 
 import (
 	"bytes"
+	"fmt"
 	"image/jpeg"
 	"net/http"
 	"strings"
@@ -20,6 +21,26 @@ func upload(p world.Parent, body string, status int, words ...string) string {
 	//nolint:bodyclose // world.Read closes it
 	response, err := p.Client.Post(p.URL+world.MothersPhoto, world.PhotoMedia, strings.NewReader(body))
 	return p.Has(world.Read(p.T, response, err), status, words...)
+}
+
+func TestUndoOfADeletionNamesTheLostPhoto(t *testing.T) {
+	t.Parallel()
+	for _, hasPhoto := range []bool{true, false} {
+		s := world.NewSchool(t)
+		s.Must(world.TeacherID, "POST /notes", `{"user_id":3,"first":"2026-11-23","code":"sick"}`)
+		if hasPhoto {
+			s.Must(world.TeacherID, "PUT /notes/1/photo", string(world.LetterFile(t)), "Content-Type", "image/jpeg")
+		}
+		s.Must(world.TeacherID, "DELETE /notes/1", "")
+		seq := fmt.Sprint(s.StoredMeta().Seq)
+
+		preview := s.Page(world.TeacherID, "/undo/"+seq)
+		result := string(s.Must(world.TeacherID, "POST /events/"+seq+"/undo", "").Bytes)
+		if strings.Contains(preview, "stays deleted") != hasPhoto ||
+			strings.Contains(result, `{"what":"photo","user_id":3,"stays":true}`) != hasPhoto {
+			t.Errorf("with a photo: %t; got %s and %s", hasPhoto, world.WordsOf(preview), result)
+		}
+	}
 }
 
 func TestAPIAddsReadsAndRemovesAPhoto(t *testing.T) {
