@@ -28,6 +28,35 @@ func SetBadge(ctx context.Context, c *access.Caller, key string, user uint64, ba
 	return err
 }
 
+// MoveBadge is like [SetBadge], but first takes the badge from the user from, if she still has it. Her earlier
+// check-ins stay hers. After an error, a call with the same key continues.
+func MoveBadge(ctx context.Context, c *access.Caller, key string, from, to uint64, badge attendance.Identifier) error {
+	var holder uint64
+	if err := changeInSteps(ctx, c, key+".from", []uint64{from, to}, func(s *access.Scope) ([]attendance.Body, error) {
+		if err := cmp.Or(s.Need(from), s.Need(to)); err != nil {
+			return nil, err
+		}
+		u, err := unchecked.Tx(s).User(to)
+		if err != nil || u.Removed || u.Erased { // She could not get the badge, and it would be lost.
+			return nil, cmp.Or(err, store.ErrNotFound)
+		}
+		holder, err = unchecked.Tx(s).HolderID(badge)
+		if err != nil || holder != from {
+			return nil, err
+		}
+		none := []attendance.Identifier{{Kind: badge.Kind}}
+		return []attendance.Body{attendance.PutUser{UserID: from, Identifiers: none}}, nil
+	}); err != nil {
+		return err
+	}
+
+	err := SetBadge(ctx, c, key, to, badge)
+	if err != nil && holder == from {
+		return partly(key, err)
+	}
+	return err
+}
+
 var (
 	errNoUnknownCard = problem.NotFound("No unknown card of today has this number.")
 	errNotForDesk    = problem.Forbidden(problem.RuleCardHolder,

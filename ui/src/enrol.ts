@@ -31,6 +31,7 @@ interface Card {
 
 const field = element("card") as HTMLInputElement;
 const form = field.form as HTMLFormElement;
+const move = element("move") as HTMLFormElement;
 const texts = new Texts(form.dataset["texts"] ?? "{}");
 const rows = [...document.querySelectorAll<HTMLElement>("li[data-user]")];
 const rowOf = (user: string): HTMLElement | undefined => rows.find((row) => row.dataset["user"] === user);
@@ -68,6 +69,15 @@ function showTurn(next: HTMLElement | undefined): void {
   (element("skip") as HTMLAnchorElement).search = `after=${(turn ?? rows[rows.length - 1])?.dataset["user"]}`;
 }
 
+/** offerMove shows the button that takes a card from the user from, and gives it to the card's person. */
+function offerMove(card: Card, from: string): void {
+  const values = { card: card.text, format: card.typed ? "typed" : format, from };
+  for (const [name, value] of Object.entries(values)) (move.elements.namedItem(name) as HTMLInputElement).value = value;
+  move.action = `${location.pathname}?user_id=${card.user}`;
+  write("move-card", texts.get("card.move", card.name));
+  move.hidden = false;
+}
+
 /** save sends a card until the server has decided, and shows the result. */
 async function save(card: Card, learned: string): Promise<void> {
   const body = new URLSearchParams({ card: card.text, key: ulid(Date.now()), format: card.typed ? "typed" : learned });
@@ -81,6 +91,8 @@ async function save(card: Card, learned: string): Promise<void> {
   const page = new DOMParser().parseFromString(await response.text(), "text/html");
   const tally = page.getElementById("tally");
   const reason = page.querySelector("#wrong-card") ?? page.querySelector(".problem, #unsaved") ?? page.querySelector("h1");
+  const holder = page.querySelector<HTMLInputElement>("#move [name=from]")?.value;
+  if (holder) offerMove(card, holder);
   if (!response.ok || !tally) return fail(card, reason?.textContent ?? "");
 
   const fresh = page.querySelector<HTMLElement>(`li[data-user="${card.user}"]`);
@@ -158,7 +170,12 @@ function read({ text, kind }: Scan): void {
   const isRetry = refusal.text !== "" && text.includes(refusal.text);
   if (kind === "broken") return refuse(text, texts.get("enrol.again", name));
   if (performance.now() - refusal.at < reactionTime && !isRetry) return refuse(refusal.text, texts.get("enrol.again", name));
-  if (text === last?.text) return say(texts.get("enrol.repeated", last.name), "alert");
+  move.hidden = true;
+  if (text === last?.text) {
+    const isWaiting = format === "untested" && !last.typed && needsFormat(text);
+    if (!isWaiting) offerMove({ ...last, user, name }, last.user);
+    return say(texts.get("enrol.repeated", last.name), "alert");
+  }
   if (kind === "whole" && isOfAnotherReader(text)) return refuse(text, texts.get("enrol.other_reader"));
 
   refusal.at = -Infinity;

@@ -2,6 +2,7 @@ package devices
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -17,6 +18,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages/schoolday"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // This file contains the pages that assign ("enrol") chip cards to people. Card readers type the same card's number in
@@ -187,8 +189,9 @@ func enrolledCard(r *auth.Request, text, named string) (attendance.Identifier, e
 	return format.Parse(text)
 }
 
-// enrol sets the card of the user in the query, and continues with the next member.
-func enrol(r *page.Request, in *page.Form, _ *Enrolment) (page.Next, error) {
+// enrol sets the card of the user in the query, and continues with the next member. If another person has the card,
+// the page offers to move it. That form names her in the field "from".
+func enrol(r *page.Request, in *page.Form, d *Enrolment) (page.Next, error) {
 	user, err := QueriedMember(r)
 	if err != nil {
 		return page.ErrorPage(err), nil
@@ -197,8 +200,22 @@ func enrol(r *page.Request, in *page.Form, _ *Enrolment) (page.Next, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = people.SetBadge(r.Context(), r.Caller, in.Key, user, card)
-	return page.Done(paths.Cards+"/{id}", "enrolled", "after", fmt.Sprint(user)), err
+
+	then := page.Done(paths.Cards+"/{id}", "enrolled", "after", fmt.Sprint(user))
+	if in.Get("from") == "" {
+		err = people.SetBadge(r.Context(), r.Caller, in.Key, user, card)
+	} else {
+		from, errFrom := in.Number("from", 63)
+		if errFrom != nil {
+			return nil, errFrom
+		}
+		then = page.Done(paths.Cards+"/{id}", "card_moved", "after", fmt.Sprint(user)).Naming(page.Details{User: from})
+		err = people.MoveBadge(r.Context(), r.Caller, in.KeyFor("move"), from, user, card)
+	}
+	if taken, ok := errors.AsType[people.TakenError](err); ok {
+		d.Holder = ui.Choice{ID: taken.Owner, Name: taken.Name}
+	}
+	return then, err
 }
 
 // QueriedMember returns the user in the query of a form whose path names a group.

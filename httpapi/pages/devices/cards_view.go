@@ -53,6 +53,8 @@ type Enrolment struct {
 	// Turn is the member whose card is enrolled next. It is zero at the end of the list.
 	Turn  CardHolder
 	Saved string // name of the member whose card was just saved
+	// Holder already has the card that was just sent. It is zero otherwise.
+	Holder ui.Choice
 }
 
 // CardOwner is the search for the owner of an unknown badge.

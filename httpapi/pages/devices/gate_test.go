@@ -239,6 +239,30 @@ func TestEnrolmentTakesTheCardsOfAClassInOrder(t *testing.T) {
 	world.WantParts(t, world.WordsOf(s.Page(world.AdminID, "/admin/cards")), "X-1 2 of 2 have a card X-2 No cards yet")
 }
 
+func TestCardOfTheWrongPupilIsMovedInOnePress(t *testing.T) {
+	t.Parallel()
+	const card = "format=typed&card=0563537489"
+	s := world.NewSchool(t)
+	s.Form(world.AdminID, "/admin/cards/1?user_id=3", card, http.StatusSeeOther)
+
+	offer := s.Posted("/admin/cards/1?user_id=4", card, http.StatusConflict)
+	world.WantParts(t, offer, "This card belongs to Ani.", "Move the card to Budi", `name="from" value="3"`)
+	world.WantAbsent(t, offer, "Use the format")
+
+	// A refusal leaves the card with its holder.
+	s.Form(world.AdminID, "/admin/cards/1?user_id=4", card+"&from=5", http.StatusConflict)
+	s.Form(world.AdminID, "/admin/cards/1?user_id=999", card+"&from=3", http.StatusNotFound)
+	if s.StoredUser(world.AniID).Identifier(attendance.Card) == "" {
+		t.Fatal("a refused move has taken the card")
+	}
+
+	s.Form(world.AdminID, "/admin/cards/1?user_id=4", card+"&from=3", http.StatusSeeOther)
+	ani, budi := s.StoredUser(world.AniID), s.StoredUser(world.BudiID)
+	if ani.Identifier(attendance.Card) != "" || budi.Identifier(attendance.Card) == "" {
+		t.Errorf("the pupils are %+v and %+v", ani, budi)
+	}
+}
+
 func TestKioskTokenIsRefusedOnAnyOtherRoute(t *testing.T) {
 	t.Parallel()
 	w := world.New(t)
