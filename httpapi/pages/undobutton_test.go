@@ -119,7 +119,7 @@ func TestExtendedNoteAsksBeforeItReplacesAPresentMark(t *testing.T) {
 	asked := string(s.Form(world.TeacherID, path+"?lang=en", form+"&confirmed=other", http.StatusOK).Bytes)
 	const confirmation = world.Monday + "." + world.Monday + ".1"
 	world.WantParts(t, asked, `name="confirmed" value="`+confirmation+`"`)
-	world.WantParts(t, world.WordsOf(asked), "23 Nov 2026: already marked present, and will become sick.")
+	world.WantParts(t, world.WordsOf(asked), "23 Nov 2026: already marked present, and will become sick. Not saved yet.")
 	s.WantAni(world.Monday, "present")
 
 	saved := s.Form(world.TeacherID, path, form+"&confirmed="+confirmation, http.StatusSeeOther)
