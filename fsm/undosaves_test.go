@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -84,15 +85,21 @@ func TestRandomSavesAreUndoneInAnyOrder(t *testing.T) {
 			c, day := newTrip(t)
 			before := c.school()
 			var saves []save
+			want := make(map[uint64]attendance.Code)
 			for range 14 {
 				if i := r.IntN(2*len(saves) + 1); i >= len(saves) {
 					marks := map[uint64]attendance.Code{2: codes[r.IntN(len(codes))], 3: codes[r.IntN(len(codes))]}
-					saves = append(saves, save{c.saveMarks(day, marks), marks})
+					seq := c.saveMarks(day, marks)
+					if marks[2] == 0 && marks[3] == 0 { // The save confirms those who are present.
+						marks = maps.Clone(want)
+						maps.DeleteFunc(marks, func(_ uint64, code attendance.Code) bool { return !code.IsAttending() })
+					}
+					saves = append(saves, save{seq, marks})
 				} else if c.undoSave(saves[i].seq) {
 					saves = slices.Delete(saves, i, i+1)
 				}
 
-				want := make(map[uint64]attendance.Code)
+				clear(want)
 				for _, s := range saves {
 					for user, code := range s.marks {
 						if code != 0 {

@@ -40,10 +40,19 @@ func (s save) call() attendance.RollCall {
 	return call
 }
 
-// people returns the members whom the save has changed, ascending.
+// people returns the members for whom the save has answered, ascending. An edit answers only for those whom it changes.
+// A form that opened blank, or that changes nothing, also answers for all whom it finds present: it stores no second
+// mark for them, and relies on that of an earlier save.
 func (s save) people() (users []uint64) {
+	wasBlank := false
 	for _, e := range slices.Concat(s.changes, s.approvals) {
 		users = append(users, e.DataSubject())
+		f, _ := e.Detail.(attendance.Fact)
+		o, _ := f.Content.(attendance.Observation)
+		wasBlank = wasBlank || e.Type == attendance.FactCreated && o.Yields.IsBlind()
+	}
+	if wasBlank || len(users) == 0 {
+		users = append(users, attendance.Minus(s.call().Present, s.call().Unmentioned)...)
 	}
 	return attendance.Union(users, nil)
 }

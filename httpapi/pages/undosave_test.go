@@ -72,6 +72,31 @@ func TestUndoOfAnEarlierSaveNamesWhatALaterOneChanged(t *testing.T) {
 	s.WantCount("notes", 0)
 }
 
+func TestUndoKeepsWhatAColleagueSavedOnABlankForm(t *testing.T) {
+	t.Parallel()
+	for answer, want := range map[string]string{"present": "present", "sick": "sick", "absent": "not_yet"} {
+		t.Run(answer, func(t *testing.T) {
+			s := world.NewSchoolByRoll(t)
+			open := func(who int) world.RollForm {
+				return s.OpenRoll(who, world.RollOfClass).All().Set(world.BudiID, answer)
+			}
+			teachers, admins := open(world.TeacherID), open(world.AdminID)
+			first := saveRoll(teachers)
+			s.SetClock(world.Monday, "07:25")
+			second := saveRoll(admins)
+
+			s.WantWords(world.TeacherID, first, "Nothing is left to undo.", "Ani", "what was changed since stays")
+			confirmUndo(s, world.TeacherID, first)
+			s.WantAni(world.Monday, "present")
+			s.WantDayMarks(world.BudiID, world.Monday, want)
+
+			confirmUndo(s, world.AdminID, second)
+			confirmUndo(s, world.TeacherID, first)
+			s.WantAni(world.Monday, "not_yet")
+		})
+	}
+}
+
 func TestUndoOfASaveReopensTheReportsThatItApproved(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchoolByRoll(t)

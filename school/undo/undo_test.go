@@ -190,7 +190,9 @@ func TestPlanNamesNoPersonWhomTheCallerMayNotSee(t *testing.T) {
 	for user, named := range map[uint64]uint64{admin: ani, teacher: 0} {
 		p, err := s.read(user, batch.Seq)
 		s.Must(err)
-		want := []undo.Change{{What: undo.Note, UserID: named, Stays: true}, {What: undo.Note, UserID: budi, Deletes: true}}
+		want := []undo.Change{
+			{What: undo.Note, UserID: named, Stays: true}, {What: undo.Note, UserID: budi, Deletes: true},
+		}
 		if !slices.Equal(p.Changes, want) || p.IsSmall() {
 			t.Errorf("user %d gets the changes %+v, want %+v after a confirmation", user, p.Changes, want)
 		}
@@ -217,6 +219,35 @@ func TestUndoInAClosedMonthNeedsAnAdministratorAndAReason(t *testing.T) {
 	s.Must(s.run(admin, seq, "wrong pupil"))
 	if a, b := s.revisions(classA), s.revisions(classB); len(a) != 2 || s.newestReason() != "wrong pupil" || len(b) != 1 {
 		t.Errorf("got %d and %d revisions, want 2 with the reason, and 1", len(a), len(b))
+	}
+}
+
+func TestUndoOfASaveInAClosedMonthSignsTheEarlierCodes(t *testing.T) {
+	s := setUp(schooltest.New(t))
+	s.callRoll()
+	s.At(monday, "09:10")
+	edit, err := register.TakeRollCall(t.Context(), s.Caller(teacher), "edit", register.Answers{
+		GroupID: classA, Day: monday, Session: 1, Changes: map[uint64]register.Change{ani: {Answer: register.Present}},
+	})
+	s.Must(err)
+	s.closeNovember()
+
+	request := undo.Request{Ref: undo.Press(edit.Seq), Reason: "wrong pupil"}
+	_, err = undo.Run(t.Context(), s.Caller(admin), "k", request)
+	s.Must(err)
+
+	if n := len(s.revisions(classA)); n != 2 {
+		t.Errorf("got %d revisions, want 2", n)
+	}
+	for user, want := range map[uint64]attendance.Code{ani: attendance.Absent, budi: attendance.Sick} {
+		p, err := schooltest.Read(s.School, admin, func(tx *access.Scope) (register.Person, error) {
+			tx.MarkChecked()
+			return register.ReadPerson(tx, user, monday.Only())
+		})
+		s.Must(err)
+		if got := p.Result(monday).Marks[0].Code; got != want {
+			t.Errorf("user %d is %s, want %s", user, got, want)
+		}
 	}
 }
 
