@@ -17,11 +17,13 @@ func TestRollCallIsUndoneThroughTheAPI(t *testing.T) {
 	path := fmt.Sprintf("/events/%v/undo", s.Must(world.TeacherID, "POST /roll-calls", world.WrongRollCall).At("seq"))
 	world.WantParts(t,
 		string(s.Must(world.TeacherID, "GET "+path+"?consistency=strong&min_index=1&max_stale_ms=9000", "").Bytes),
-		`"kind":"roll_call","principal":"user:2"`, `"undone":false`, `{"what":"note","user_id":3,"stays":false}`)
+		`"kind":"roll_call","principal":"user:2"`, `"undone":false`,
+		`{"what":"note","user_id":3,"stays":false,"deletes":true}`)
 	s.WantDayMarks(world.AniID, world.Monday, "sick")
 
 	done := s.Must(world.TeacherID, "POST "+path, `{"reason":"wrong day"}`, "Idempotency-Key", world.Key1)
-	world.WantParts(t, string(done.Bytes), `"undone":true`, `{"what":"roll_call","group_id":1,"stays":false}`)
+	world.WantParts(t, string(done.Bytes), `"undone":true`,
+		`{"what":"roll_call","group_id":1,"stays":false,"deletes":true}`)
 	s.WantDayMarks(world.AniID, world.Monday, "unknown")
 	world.WantParts(t, string(s.Must(world.TeacherID, "POST "+path, "").Bytes), `"undone":true,"changes":[]`)
 	s.Want(s.Send(world.AdminID, "POST /events/1/undo", ""), http.StatusNotFound, "not_found")

@@ -40,7 +40,8 @@ func TestInterruptedImportIsUndoneWholeAndCanBeImportedAgain(t *testing.T) {
 		want := summaryOf(run(file, check))
 
 		inject(func() { _, _ = runImport(s, admin, file, wrong) }) // The second run must succeed after any outcome.
-		s.Must(undo.Run(s.T.Context(), s.Caller(admin), "undo", undo.Request{Seq: run(file, wrong).Seq}))
+		_, err := undo.Run(s.T.Context(), s.Caller(admin), "undo", undo.Request{Seq: run(file, wrong).Seq})
+		s.Must(err)
 		if got := summaryOf(run(file, check)); got != want {
 			s.T.Errorf("after the undo, the file would do\n%s, want\n%s", got, want)
 		}
