@@ -141,3 +141,17 @@ func TestTimeCorrectionSkipsASaveThatWasUndoneAlone(t *testing.T) {
 	}
 	w.refused(attendance.Undo{Seq: kept, OneSave: true}, attendance.UnknownSeq)
 }
+
+// A time correction stores notes without a key, and so does this entry. Release 0.9.0 refuses the undo of such a note
+// if the sender's next event follows in the same entry.
+func TestStoredLogRefusesTheUndoOfAKeylessNoteWithinAnEntry(t *testing.T) {
+	c, day := newTrip(t)
+	c.level = attendance.UndoLevel
+	first := c.meta().Seq + 1
+	c.do(sickOn(2, day, attendance.Approved), sickOn(3, day, attendance.Approved))
+	if a, b := c.event(first), c.event(first+1); a.Index != b.Index || a.Key != "" {
+		t.Fatalf("the events are %+v and %+v, want one entry without keys", a, b)
+	}
+	c.refused(attendance.Undo{Seq: first}, attendance.UnknownSeq)
+	c.wantUndo(first+1, "")
+}

@@ -142,13 +142,36 @@ func isRevertibleKind(kind attendance.FactKind) bool {
 	return false
 }
 
-// decisionAfter returns the event by which the act of the event seq is found. For a note, a correction or a mark, that
-// is the decision of its command. Any other event stands for itself, even within a time correction.
-func (r *ReadTx) decisionAfter(seq uint64) (attendance.Event, error) {
-	e, err := r.Event(seq)
+// isSideEffect reports whether e may be a part of a command that can be undone: it is about a note, a correction or an
+// observation, and has no idempotency key.
+func isSideEffect(e attendance.Event) bool {
 	f, isFact := e.Detail.(attendance.Fact)
-	if err != nil || !isFact || !f.IsAboutCodes() && f.Kind() != attendance.ObservationFact {
-		return e, err
+	return isFact && e.Key == "" && (f.IsAboutCodes() || f.Kind() == attendance.ObservationFact)
+}
+
+// decisionAfter returns the event by which the act of the event seq is found: the first that is no side effect. Unlike
+// [ReadTx.DecisionOf], it also finds a roll call within a time correction. The error is ErrNotFound if the event seq is
+// not a part of that command. Stored log entries depend on this result.
+func (r *ReadTx) decisionAfter(seq uint64) (attendance.Event, error) {
+	first, err := r.Event(seq)
+	if err != nil {
+		return first, err
 	}
-	return r.DecisionOf(seq)
+	e := first
+	for isSideEffect(e) && e.Seq < r.meta.Seq {
+		next, err := r.Event(e.Seq + 1)
+		if err != nil {
+			return e, err
+		}
+		if !mayPrecede(e, next) || next.Principal != e.Principal {
+			break
+		}
+		e = next
+	}
+
+	c, err := r.CommandEndingWith(e)
+	if err == nil && e.Seq != seq && !c.HasPart(first) {
+		err = fmt.Errorf("act of event %d: %w", seq, ErrNotFound)
+	}
+	return e, err
 }

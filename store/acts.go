@@ -58,12 +58,27 @@ func (r *ReadTx) ActOf(seq uint64) (Act, error) {
 }
 
 // FindAct is like [ReadTx.ActOf]. With oneSave, it narrows a roll call to the save that has stored the event seq.
+// Without it, even a save that was undone alone stands for what is left of its roll call.
 func (r *ReadTx) FindAct(seq uint64, oneSave bool) (Act, error) {
 	act, err := r.ActOf(seq)
-	if err != nil || !oneSave || act.Kind != attendance.RollCallAct || act.IsUndone() {
-		return act, err
+	if err != nil {
+		return Act{}, err
 	}
-	return r.saveOf(act, seq)
+	if oneSave && act.Kind == attendance.RollCallAct && !act.IsUndone() {
+		return r.saveOf(act, seq)
+	}
+	if oneSave || act.Kind != attendance.SaveAct {
+		return act, nil
+	}
+
+	saves, err := r.savesOf(act.ID)
+	if errors.Is(err, ErrNotFound) {
+		return act, nil
+	}
+	if err != nil {
+		return Act{}, err
+	}
+	return r.ActOf(saves[len(saves)-1].Seq)
 }
 
 // NamedCommand is one command of a named act.

@@ -9,6 +9,8 @@ import (
 // This file decides which events belong to one command, for undo, the activity log and forms that arrive late. It needs
 // only the events, so it also works for those of earlier releases. The events of a command are adjacent. The last one
 // is its decision, and the others are its parts. A seq is an event's sequence number.
+//
+// Only the time corrections keep a search of their own (fsm/shiftobservations.go), which stored log entries need.
 
 // Command identifies the events that one command has stored.
 type Command struct {

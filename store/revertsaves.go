@@ -211,15 +211,42 @@ type inForce map[uint64][]uint64
 
 func findInForce(saves []save) inForce {
 	all := make(inForce)
-	for _, s := range slices.Backward(saves) {
+	for i, s := range slices.Backward(saves) {
 		for _, user := range s.people() {
-			later := all[user]
-			if s.undoneBy == 0 || len(later) > 0 && later[len(later)-1] < s.undoneBy {
-				all[user] = append(later, s.Seq)
+			buildsOn := func(later save) bool {
+				return later.Seq < s.undoneBy && slices.Contains(all[user], later.Seq) && !later.disputes(s, user)
+			}
+			if s.undoneBy == 0 || slices.ContainsFunc(saves[i+1:], buildsOn) {
+				all[user] = append(all[user], s.Seq)
 			}
 		}
 	}
 	return all
+}
+
+// disputes reports whether s has put the opposite mark about a user beside that of an earlier save, instead of
+// replacing it. See [attendance.Dispute].
+func (s save) disputes(earlier save, user uint64) bool {
+	mark, isAdded := s.addedMark(user)
+	other, hasOther := earlier.addedMark(user)
+	return isAdded && hasOther && mark.Yields.IsBlind() && mark.IsTick() != other.IsTick()
+}
+
+// addedMark returns the mark that the save has added about a user. It reports false if there is none, or if the save
+// has also deleted one.
+func (s save) addedMark(user uint64) (mark attendance.Observation, isAdded bool) {
+	for _, e := range s.changes {
+		f, _ := e.Detail.(attendance.Fact)
+		o, isMark := f.Content.(attendance.Observation)
+		if !isMark || o.UserID != user {
+			continue
+		}
+		if e.Type != attendance.FactCreated {
+			return attendance.Observation{}, false
+		}
+		mark, isAdded = o, true
+	}
+	return mark, isAdded
 }
 
 // has reports whether e, a change that came with the save s, is in force.

@@ -3169,7 +3169,6 @@ paths:
       x-problems: [month_changed, month_closed, own_case, partly_done]
       parameters:
         - {$ref: '#/components/parameters/ActSeq'}
-        - {$ref: '#/components/parameters/OneSave'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: false
@@ -3180,6 +3179,7 @@ paths:
               additionalProperties: false
               properties:
                 reason: {type: string, description: 'Reason, at most 300 bytes; required for a closed month.'}
+                one_save: {type: boolean, description: 'Undo only one save of a roll call, as in the preview.'}
             example: {reason: the list was that of Tuesday}
       responses:
         '200':

@@ -26,9 +26,12 @@ func (s *Site) undoRoutes() []auth.Route {
 }
 
 // undoRef returns the act that a request is about. values is the submitted form, or nil.
+//
+// The confirmation of one save has a field of its own, confirmed_save. A node of 0.9.0 knows only the whole roll call,
+// and so asks again instead of undoing more than was confirmed.
 func undoRef(r *page.Request, values url.Values) (undo.Ref, error) {
 	seq, err := r.PathID()
-	return undo.Ref{Seq: seq, OneSave: values.Get("all_saves") == ""}, err
+	return undo.Ref{Seq: seq, OneSave: values.Get("all_saves") == "" && values.Get("confirmed") == ""}, err
 }
 
 // readUndo describes the act whose event is in the path, and what undoing it would do.
@@ -37,7 +40,7 @@ func readUndo(r *page.Request, d *UndoPage) error {
 	if err != nil {
 		return err
 	}
-	d.Seq, d.AllSaves = ref.Seq, !ref.OneSave
+	d.Seq = ref.Seq
 	d.Return = cmp.Or(r.Site.ReturnURL(d.Values.Get("return")), d.Return)
 
 	return r.ReadState(func(tx *access.Scope) error {
@@ -174,7 +177,7 @@ func undoAct(r *page.Request, in *page.Form, d *UndoPage) (page.Next, error) {
 	if err != nil {
 		return nil, err
 	}
-	isConfirmed := in.Get("confirmed") != ""
+	isConfirmed := in.Get("confirmed") != "" || in.Get("confirmed_save") != ""
 	if !isConfirmed && in.Get("return") == "" {
 		in.Values.Set("return", r.Site.FormPage(r.Request))
 		d.Values = in.Values

@@ -46,5 +46,5 @@ func TestUndoPageAsksOnlyAboutManyPeople(t *testing.T) {
 	world.WantParts(t, confirmed.Header.Get("Location"), "/groups/1/roll-call?date=2026-11-23&did=undone")
 	s.WantDayMarks(world.AniID, world.Monday, "unknown")
 	s.WantWords(world.TeacherID, call, "This is already undone.")
-	s.WantWords(world.AdminID, "/admin/audit", "undid a save of a roll call", "undid an entry")
+	s.WantWords(world.AdminID, "/admin/audit", "undid a roll call", "undid an entry")
 }

@@ -15,8 +15,7 @@ type UndoPage struct {
 	By    []string // names of its authors
 	At    time.Time
 
-	AllSaves bool     // see [ui.Undo]
-	AtWork   []string // names of the authors whom a save has marked present, which stays
+	AtWork []string // names of the authors whom a save has marked present, which stays
 
 	IsUndone bool
 	Changes  int // number of people and groups that the undo changes

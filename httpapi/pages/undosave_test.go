@@ -23,7 +23,7 @@ func saveRoll(f world.RollForm) string {
 
 func confirmUndo(s world.School, who int, path string) {
 	s.T.Helper()
-	s.Form(who, path, "confirmed=true", http.StatusSeeOther)
+	s.Form(who, path, "confirmed_save=true", http.StatusSeeOther)
 }
 
 // newTakenRoll returns a school whose teacher has marked Ani and Citra present, and Budi sick.
@@ -130,18 +130,40 @@ func TestAPIUndoesAllSavesUnlessItAsksForOne(t *testing.T) {
 		return fmt.Sprint("/events/", s.Must(world.AdminID, "POST /roll-calls", body).At("seq"), "/undo")
 	}
 
-	one := excuse() + "?one_save=true"
-	for _, method := range []string{"GET ", "POST ", "POST "} {
-		if kind := s.Must(world.AdminID, method+one, "").At("kind"); kind != "roll_call_save" {
-			t.Errorf("%s%s has the kind %v", method, one, kind)
+	one := excuse()
+	s.Want(s.Send(world.AdminID, "POST "+one+"?one_save=true", ""), http.StatusBadRequest, "invalid_query")
+	wantKind := func(request, body, want string) {
+		t.Helper()
+		if kind := s.Must(world.AdminID, request, body).At("kind"); kind != want {
+			t.Errorf("%s %s has the kind %v, want %s", request, body, kind, want)
 		}
 	}
-	s.WantAni(world.Monday, "present")
-
-	all := excuse()
-	s.Want(s.Send(world.AdminID, "POST "+all+"?one_save=yes", ""), http.StatusBadRequest, "invalid_query")
-	if kind := s.Must(world.AdminID, "POST "+all, "").At("kind"); kind != "roll_call" {
-		t.Errorf("the undo has the kind %v", kind)
+	wantKind("GET "+one+"?one_save=true", "", "roll_call_save")
+	for range 2 {
+		wantKind("POST "+one, `{"one_save":true}`, "roll_call_save")
+		s.WantAni(world.Monday, "present")
 	}
+
+	excuse()
+	wantKind("POST "+one, "", "roll_call") // The undone save still stands for its roll call.
 	s.WantAni(world.Monday, "not_yet")
+}
+
+func TestConfirmationOfOneSaveIsNotThatOfAll(t *testing.T) {
+	t.Parallel()
+	s, undo := newTakenRoll(t)
+	world.WantAbsent(t, s.Page(world.TeacherID, undo), `name="confirmed"`)
+}
+
+func TestUndoTakesBackOneSideOfADispute(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchoolByRoll(t)
+	teachers := s.OpenRoll(world.TeacherID, world.RollOfClass).All().Set(world.BudiID, "absent")
+	wrong := saveRoll(s.OpenRoll(world.AdminID, world.RollOfClass).All())
+	s.SetClock(world.Monday, "07:25")
+	teachers.Sure().Save()
+
+	confirmUndo(s, world.AdminID, wrong)
+	s.WantAni(world.Monday, "present")
+	s.WantDayMarks(world.BudiID, world.Monday, "not_yet")
 }

@@ -27,7 +27,7 @@ func (a *API) undoRoutes() []auth.Route {
 	}
 }
 
-// oneSaveParam is the query parameter that sets [undo.Ref.OneSave].
+// oneSaveParam sets [undo.Ref.OneSave]: in the query of a preview, and in the body of an undo.
 const oneSaveParam = "one_save"
 
 type undoJSON struct {
@@ -141,16 +141,17 @@ func (a *API) postUndo(r *auth.Request) error {
 	return a.sendStarted(r, job)
 }
 
-// readUndo reads the path, the query and the optional body.
+// readUndo reads the path and the optional body. one_save belongs in the body, where a node of 0.9.0 refuses it instead
+// of undoing all saves.
 func readUndo(r *auth.Request) (request undo.Request, err error) {
-	q := r.Query(oneSaveParam)
-	request.OneSave = q.Flag(oneSaveParam)
-	if err := q.Done(); err != nil {
-		return undo.Request{}, err
+	if r.HTTP.URL.Query().Has(oneSaveParam) {
+		return undo.Request{}, r.Query().Done()
 	}
 	request.Seq, err = r.PathNumber("seq")
 	if err == nil && r.HTTP.ContentLength != 0 {
-		request.Reason, err = undo.ReadReason(r.ReadJSON())
+		in := r.ReadJSON()
+		request.OneSave = in.Flag(oneSaveParam)
+		request.Reason, err = undo.ReadReason(in)
 	}
 	return request, err
 }

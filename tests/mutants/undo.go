@@ -16,7 +16,7 @@ var undoMutants = []mutant{
 	},
 	{
 		name: "undo-overwrites-save", breaks: "the undo of a save changes a pupil whom a later save has marked",
-		edits: []edit{{"store/revertsaves.go", "later[len(later)-1] < s.undoneBy", "later[len(later)-1] == 0"}},
+		edits: []edit{{"store/revertsaves.go", "later.Seq < s.undoneBy", "later.Seq == 0"}},
 		pkgs:  fsmTests, run: "^TestRandomSavesAreUndoneInAnyOrder$",
 	},
 	{
