@@ -141,6 +141,7 @@ func TestRegainedDayIsUnknownIfTheScanOfARemovedPupilWasRejected(t *testing.T) {
 		w.now += aDay
 
 		w.wantUndo(seq, "")
+		w.done(identify(2, attendance.Card, "0000000077"))
 		if got := w.firstCode(2, tuesday); got != want {
 			t.Errorf("after a scan of %s, the code is %v, want %v", card, got, want)
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 )
@@ -128,9 +129,21 @@ func (r *ReadTx) wasTurnedAway(user uint64, s attendance.Span) (bool, error) {
 	if err := cmp.Or(errOwn, err); err != nil || len(own) > 0 {
 		return err == nil, err
 	}
-	for _, tap := range unknown {
-		if holder, err := r.HolderID(tap.Badge); err != nil || holder == user {
-			return err == nil, err
+
+	// The event of a lockout has the badges that she got back. She may have lost them since.
+	for k := range r.rows(bucketLockouts, keySeq(user), idLen) {
+		e, err := r.Event(seqOf(k[idLen:]))
+		if err != nil {
+			return false, err
+		}
+		change, _ := e.Detail.(attendance.UserChange)
+		for _, badge := range change.User.BadgesSince(attendance.User{}) {
+			isHers := func(tap attendance.Tap) bool {
+				return tap.Badge.Kind == badge.Kind && isSameBadge(tap.Badge, badge)
+			}
+			if slices.ContainsFunc(unknown, isHers) {
+				return true, nil
+			}
 		}
 	}
 	return false, nil
