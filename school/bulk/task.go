@@ -104,7 +104,7 @@ func (t Task) run(ctx context.Context, c *access.Caller, random io.Reader) (o Ou
 	case UndoAct:
 		done, err := undo.Run(ctx, c, t.Key, t.Undo)
 		o = Outcome{Err: err, Undone: done, Act: t.Undo.Seq}
-		o.SomeStayed, o.AllStayed = done.Reverted() < len(done.Changes), !done.IsUndone()
+		o.SomeStayed, o.AllStayed = done.HasLaterChanges(), !done.IsUndone()
 	default:
 		o.Err = fmt.Errorf("%w: unknown kind of task %q", jobs.ErrPermanent, t.Kind)
 	}

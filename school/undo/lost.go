@@ -85,6 +85,9 @@ func passwordsOf(tx *store.ReadTx, act Act) (all []Change, _ error) {
 	return all, nil
 }
 
+// HasLaterChanges reports whether something stays because it has changed since the act.
+func (p Plan) HasLaterChanges() bool { return p.Reverted()+len(p.lost) < len(p.Changes) }
+
 // KeptPasswords returns the number of passwords that stay as the act has set them.
 func (p Plan) KeptPasswords() (n int) {
 	for _, c := range p.Changes {

@@ -193,7 +193,7 @@ func (s *Pages) readImported(r *page.Request, job jobs.Job, result roster.Result
 		if plan.Reverted() > 0 {
 			d.Undo = ui.Undo{Seq: result.Seq, Label: "import.undo"}
 		}
-		d.IsInUse = plan.Reverted()+plan.KeptPasswords() < len(plan.Changes)
+		d.IsInUse = plan.HasLaterChanges()
 		return nil
 	}); err != nil {
 		return err

@@ -162,7 +162,7 @@ func TestUndoOfAnImportNamesThePasswordsThatStay(t *testing.T) {
 	seq := regexp.MustCompile(`action="/undo/(\d+)"`).FindStringSubmatch(s.Page(world.AdminID, report))[1]
 
 	s.WantWords(world.AdminID, report, "!cannot be undone")
-	s.WantWords(world.AdminID, "/undo/"+seq, "Dewi", "the password from this import stays")
+	s.WantWords(world.AdminID, "/undo/"+seq, "Dewi", "An earlier one does not come back")
 	for _, route := range []string{"POST /events/" + seq + "/undo", "GET /events/" + seq + "/undo"} {
 		got := string(s.Must(world.AdminID, route, "").Bytes)
 		world.WantParts(t, got, `{"what":"password","user_id":7,"stays":true}`)
