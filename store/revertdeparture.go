@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -24,30 +25,63 @@ type Resumption struct {
 	LastDay attendance.Day
 }
 
-// PlanResumption returns the person now without her planned last day.
-func (r *ReadTx) PlanResumption(now Person) (Resumption, error) {
-	before, err := r.beforeLastDay(now.User)
+// PlanResumption returns the person now without her planned last day. If that day was saved several times, it takes
+// back one save after the other, so that the plans between them return, too.
+func (r *ReadTx) PlanResumption(now Person) (result Resumption, _ error) {
+	earlier, err := r.beforeDepartures(now.User)
 	if err != nil {
 		return Resumption{}, err
 	}
-	p := r.newPlanner(Act{})
-	tracks, err := p.tracksOf(before, now)
-	if err != nil {
-		return Resumption{}, err
+	// An unknown departure, such as a graduation, has set the first last day. It returns if it was later.
+	if n := len(earlier); n > 0 && earlier[n-1].User.PlannedLastDay() > now.User.LastDay {
+		result.LastDay = earlier[n-1].User.PlannedLastDay()
+	} else {
+		earlier = append(earlier, Person{})
 	}
 
-	x := personPlan{Person: now}
+	p, x := r.newPlanner(Act{}), personPlan{Person: now}
 	x.Memberships = slices.Clone(now.Memberships)
-	result := Resumption{LastDay: before.User.PlannedLastDay()}
-	for _, track := range tracks {
-		withheld, err := p.resume(&x, track, before, (now.User.LastDay + 1).Onwards())
+	firstWithheld := make(map[seat]attendance.Day)
+	end := now.User.LastDay + 1
+	for _, before := range earlier {
+		days := daysAtSchool(end, before.User)
+		if days.IsEmpty() {
+			continue
+		}
+		tracks, err := p.tracksOf(before, x.Person)
 		if err != nil {
 			return Resumption{}, err
 		}
-		result.Withheld = append(result.Withheld, withheld...)
+		for _, track := range tracks {
+			withheld, err := p.resume(&x, track, before, end.Onwards())
+			if err != nil {
+				return Resumption{}, err
+			}
+			for _, m := range withheld { // The next save continues these days. They are set apart below.
+				s := seat{m.Group, m.Part}
+				firstWithheld[s] = cmp.Or(firstWithheld[s], m.Days[0].Since)
+				x.addDays(m)
+			}
+		}
+		end = days.Until
 	}
-	result.Memberships = x.Memberships
+
+	for _, m := range x.Memberships {
+		if first, ok := firstWithheld[seat{m.Group, m.Part}]; ok {
+			lost := m.Days.Within(first.Onwards()).Minus(now.daysIn(m.Group, m.Part))
+			result.Withheld = append(result.Withheld, Membership{m.Group, m.Part, m.User, lost})
+			m.Days = m.Days.Minus(lost)
+		}
+		result.Memberships = append(result.Memberships, m)
+	}
 	return result, nil
+}
+
+// addDays adds the days of m to the person's memberships.
+func (x *personPlan) addDays(m Membership) {
+	m.Days = m.Days.Plus(x.daysIn(m.Group, m.Part))
+	isOld := func(old Membership) bool { return old.Group == m.Group && old.Part == m.Part }
+	x.Memberships = append(slices.DeleteFunc(x.Memberships, isOld), m)
 }
 
 // daysAtSchool returns the days from since up to the planned last day of u, if she has one.
@@ -58,34 +92,28 @@ func daysAtSchool(since attendance.Day, u attendance.User) attendance.DayRange {
 	return since.Onwards()
 }
 
-// beforeLastDay returns u as she was before the departures that have led to her last day. It returns the zero value if
-// that state is unknown, as for a graduate, or has an even earlier last day.
-func (r *ReadTx) beforeLastDay(u attendance.User) (before Person, _ error) {
+// beforeDepartures returns u as she was before each command of the departures that have led to her last day, the latest
+// first.
+func (r *ReadTx) beforeDepartures(u attendance.User) (all []Person, _ error) {
 	day := u.LastDay
 	for _, seq := range slices.Backward(r.personChangeSeqs(u.ID)) {
 		act, err := r.ActOf(seq)
 		if err != nil && !errors.Is(err, ErrNotFound) {
-			return Person{}, err
+			return nil, err
 		}
 		if act.Kind != attendance.DepartureAct || act.IsUndone() {
 			continue
 		}
 		c, err := get(r.tx, bucketReplaced, keyReplaced(u.ID, seq, replacedPerson), decodePersonChange)
 		if err != nil {
-			return Person{}, err
+			return nil, err
 		}
-		if c.after.User.PlannedLastDay() != day {
+		if day == 0 || c.after.User.PlannedLastDay() != day {
 			break
 		}
-		before, day = c.before, c.before.User.PlannedLastDay()
-		if day == 0 {
-			return before, nil
-		}
+		all, day = append(all, c.before), c.before.User.PlannedLastDay()
 	}
-	if day <= u.LastDay {
-		return Person{}, nil
-	}
-	return before, nil
+	return all, nil
 }
 
 // resume gives x the days of a track back that follow her departure. before is the person before it, or zero. resume
@@ -96,8 +124,15 @@ func (p *planner) resume(
 	if differOn(days.Since-1, track, x.Person, before) {
 		before = x.continued(daysAtSchool(days.Since, before.User))
 	}
-	// The departure has left no day in the track, so any day that x has there is a later change, and stays.
+	// The departure has left no day in the track, so any day that x has there is a later change, and stays. The
+	// exception is a whole period that an interrupted request has already given back.
 	c := personChange{before: before, after: Person{lists: x.lists}}
+	for _, m := range x.Memberships {
+		wanted := before.daysIn(m.Group, m.Part).Within(days)
+		isLater := func(period attendance.DayRange) bool { return !slices.Contains(wanted, period) }
+		m.Days = slices.DeleteFunc(m.Days.Within(days), isLater)
+		c.after.Memberships = append(c.after.Memberships, m)
+	}
 	unchanged := days.Within(attendance.DayRange{Until: firstChange(track, x.Person, c.after, days.Since)})
 	possible, err := p.revertibleDays(x.Person, track, c, days.Since)
 	if err != nil {

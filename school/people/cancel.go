@@ -121,12 +121,52 @@ func (x Cancellation) lastDayCommands(tx *store.ReadTx) ([]attendance.Body, erro
 	if err := wanted.set(resumption.Memberships...); err != nil {
 		return nil, err
 	}
+	for _, m := range resumption.Memberships {
+		if err := x.settleEntries(&wanted, m, now.User.LastDay); err != nil {
+			return nil, err
+		}
+	}
 	for _, m := range resumption.Withheld {
 		if err := x.settleSuccessor(&wanted, m); err != nil {
 			return nil, err
 		}
 	}
 	return append(wanted.commands(), attendance.PutUser{UserID: now.User.ID, LastDay: &resumption.LastDay}), nil
+}
+
+// settleEntries decides about the classes that a teacher was to take over after her last day, and that another teacher
+// has by then.
+func (x Cancellation) settleEntries(wanted *seating, m store.Membership, lastDay attendance.Day) error {
+	seat := seatOf(m)
+	g, errGroup := wanted.tx.AnyGroup(m.Group)
+	stored, err := wanted.tx.Membership(m.Group, m.Part, m.User)
+	if err := cmp.Or(errGroup, err); err != nil || m.Part != store.Responsible || g.Kind != attendance.Class {
+		return err
+	}
+	teachers, err := relatedTo(wanted.tx, seat)
+	if err != nil {
+		return err
+	}
+
+	for _, days := range m.Days {
+		i := slices.IndexFunc(teachers, func(t store.Membership) bool { return t.Days.Overlaps(days.Since.Only()) })
+		if i < 0 || days.Since <= lastDay || stored.Days.Overlaps(days) {
+			continue
+		}
+		other := seatOf(teachers[i])
+		switch x.Teachers[m.Group] {
+		case seat.User:
+			_, err = wanted.withdraw(other, days.Since)
+		case other.User:
+			_, err = wanted.withdraw(seat, days.Since)
+		default:
+			err = SuccessorError{Plan{Day: days.Since, From: seat, To: other}}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // settleSuccessor gives a teacher the days of a class that are withheld for a successor, if that is the answer.

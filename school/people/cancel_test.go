@@ -128,6 +128,9 @@ var cancelCases = map[string]cancelCase{
 		before: func(p planning) { p.Do(p.join(p.ani, p.b, 20)) },
 		plan:   func(p planning) uint64 { p.depart(p.ani, 5); p.depart(p.ani, 30); return aniLeaves(p) },
 	},
+	"last day before a move back": {
+		before: func(p planning) { p.Do(p.join(p.ani, p.b, 20), p.join(p.ani, p.a, 30)) }, plan: aniLeaves,
+	},
 	"last day, and then a removal":  {plan: aniLeaves, after: func(p planning) { p.Do(p.leave(p.ani, p.club, 5)) }},
 	"last day before a handover":    {before: wulanTakesOver(20), plan: linaLeaves},
 	"last day, and then a handover": {plan: linaLeaves, after: wulanTakesOver(5)},
@@ -172,6 +175,7 @@ func TestCancelLeavesTheSchoolAsWithoutThePlan(t *testing.T) {
 func TestCancelledLastDayAsksAboutASuccessor(t *testing.T) {
 	for _, keepsClass := range []bool{true, false} {
 		p, without := newPlanning(schooltest.New(t)), newPlanning(schooltest.New(t))
+		p.depart(p.lina, 30)
 		linaLeaves(p)
 		p.Do(p.join(p.wulan, p.a, 10))
 		x, before := p.cancellation(p.lina, 10), p.everyone()
@@ -191,6 +195,43 @@ func TestCancelledLastDayAsksAboutASuccessor(t *testing.T) {
 		p.Must(err)
 		if p.everyone() != without.everyone() || !slices.Equal(remaining, without.plansOf(p.lina)) {
 			t.Errorf("got %+v and\n%swant\n%s", remaining, p.everyone(), without.everyone())
+		}
+	}
+}
+
+func TestCancelKeepsAPlanBetweenTwoLastDays(t *testing.T) {
+	p, without := newPlanning(schooltest.New(t)), newPlanning(schooltest.New(t))
+	without.Do(without.leave(without.lina, without.a, 20))
+	p.depart(p.lina, 30)
+	p.Do(p.leave(p.lina, p.a, 20))
+	linaLeaves(p)
+
+	_, err := people.Cancel(t.Context(), p.Caller(p.admin), "key", p.cancellation(p.lina, 10))
+	if err != nil || p.everyone() != without.everyone() {
+		t.Errorf("got %v and\n%swant\n%s", err, p.everyone(), without.everyone())
+	}
+}
+
+func TestCancelledLastDayAsksAboutAClassThatHerPredecessorKeeps(t *testing.T) {
+	for _, takesOver := range []bool{true, false} {
+		p, without := newPlanning(schooltest.New(t)), newPlanning(schooltest.New(t))
+		wulanTakesOver(20)(p)
+		p.depart(p.wulan, 9)
+		p.Do(p.join(p.lina, p.a, 20))
+		x := p.cancellation(p.wulan, 10)
+		_, err := people.Cancel(t.Context(), p.Caller(p.admin), "key", x)
+		if question, _ := errors.AsType[people.SuccessorError](err); question.Handover.To.User != p.lina {
+			t.Fatalf("without an answer, got %v", err)
+		}
+
+		x.Teachers = map[uint64]uint64{p.a: p.lina}
+		if takesOver {
+			x.Teachers[p.a] = p.wulan
+			wulanTakesOver(20)(without)
+		}
+		_, err = people.Cancel(t.Context(), p.Caller(p.admin), "key", x)
+		if err != nil || p.everyone() != without.everyone() {
+			t.Errorf("got %v and\n%swant\n%s", err, p.everyone(), without.everyone())
 		}
 	}
 }

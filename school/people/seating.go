@@ -71,13 +71,13 @@ func (s *seating) extend(seat Seat, days attendance.DayRange) error {
 	return s.add(seat, days.Within(attendance.DayRange{Until: endOf(u)}))
 }
 
-// withdraw removes the period of a seat that contains a day, and returns that period. The zero seat has none.
+// withdraw ends the period of a seat that contains a day, and returns the days from then on. The zero seat has none.
 func (s *seating) withdraw(seat Seat, day attendance.Day) (attendance.DayRange, error) {
 	c, err := s.changeOf(seat)
 	if err != nil {
 		return attendance.DayRange{}, err
 	}
-	days, _ := c.wanted.Find(day.Only())
+	days, _ := c.wanted.Within(day.Onwards()).Find(day.Only())
 	c.wanted = c.wanted.Without(days)
 	return days, nil
 }

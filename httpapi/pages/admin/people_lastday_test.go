@@ -105,7 +105,7 @@ func TestCancelledLastDayAsksWhoHasTheClass(t *testing.T) {
 		world.WantParts(t, world.WordsOf(question), "Guru stays. Who has X-1 from 28 Nov 2026?", "Wulan")
 		s.WantWords(world.AdminID, "/admin/people/2", "Last day at school: 27 Nov 2026")
 
-		s.Form(world.AdminID, path, fmt.Sprint("active=stays&teacher.1=", answer), http.StatusSeeOther)
+		s.Form(world.AdminID, path, fmt.Sprint("active=answered&teacher.1=", answer), http.StatusSeeOther)
 		s.WantWords(world.AdminID, "/admin/people/2", "!Last day at school:")
 		got := s.Must(world.AdminID, "GET /groups/1?date=2026-11-30", "").At("teachers")
 		if fmt.Sprint(got) != fmt.Sprint([]int{answer}) {

@@ -66,7 +66,7 @@ func activateUser(r *page.Request, in *page.Form, d *PersonPage) (page.Next, err
 		return readmit(r, in, id)
 	case "false":
 		return deactivate(r, in, id)
-	case "stays":
+	case "stays", answered:
 		return cancelLastDay(r, in, id)
 	}
 	return nil, problem.InvalidField("active", invalid.NotBoolean)

@@ -22,6 +22,10 @@ import (
 // teacherField begins the name of the field that says who is to have a class. The id of the class follows.
 const teacherField = "teacher."
 
+// answered is the value of the field "active" in a form with an answer. A node of 0.9.0 refuses it. With the value
+// "stays", that node would ignore the answer.
+const answered = "answered"
+
 // cancelLastDay cancels the planned last day of a user. It first asks about each class that has a successor.
 func cancelLastDay(r *page.Request, in *page.Form, id uint64) (page.Next, error) {
 	teachers, err := readTeachers(in)
@@ -62,6 +66,7 @@ func askAboutSuccessor(r *page.Request, in *page.Form, handover people.Plan) pag
 		Field: fmt.Sprint(teacherField, handover.To.Group), Since: handover.Day.Time(),
 	}
 	d.Fields.Del(d.Field)
+	d.Fields.Set("active", answered)
 
 	read := func(r *page.Request, d *SuccessorQuestion) error {
 		return r.ReadState(func(tx *access.Scope) error {
