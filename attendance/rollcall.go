@@ -70,6 +70,17 @@ func (r RollCall) Observation(user uint64) (o Observation, ok bool) {
 	return o, !r.IsObserved && (o.Saw == Absent || !r.ByName)
 }
 
+// WithRowsOf returns the roll call with some users listed as in an earlier version. users must be ascending.
+func (r RollCall) WithRowsOf(earlier RollCall, users []uint64) RollCall {
+	restore := func(now, before []uint64) []uint64 {
+		return Union(Minus(now, users), Minus(before, Minus(before, users)))
+	}
+	r.Missing, r.Present = restore(r.Missing, earlier.Missing), restore(r.Present, earlier.Present)
+	unlisted := Minus(r.Unmentioned, Union(r.Missing, r.Present))
+	r.Unmentioned = Minus(r.Unmentioned, unlisted)
+	return r
+}
+
 var rollCallDescriptor = descriptor{
 	name: "roll_call", empty: RollCall{}, changesNoCodes: true, immutable: true,
 }

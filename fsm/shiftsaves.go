@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -144,10 +145,14 @@ func (a *applier) historyOf(x misdated, id uint64) (history, error) {
 	}
 
 	h := history{stored: stored, session: sessionOf(stored), isTruncated: !isWhole && x.event.Seq < oldest}
+	undos := make(map[uint64]uint64) // by the seq of the undone save
 	for _, seq := range seqs {
 		undoneBy, err := a.SaveUndoneBy(seq)
 		if err != nil {
 			return history{}, err
+		}
+		if undoneBy != 0 {
+			undos[seq] = undoneBy
 		}
 		if seq < a.Meta().FirstSeq || undoneBy != 0 {
 			continue
@@ -158,7 +163,42 @@ func (a *applier) historyOf(x misdated, id uint64) (history, error) {
 		}
 		h.add(s)
 	}
+	for _, seq := range slices.Sorted(maps.Keys(undos)) {
+		if err := a.forgetSave(h, seq, undos[seq]); err != nil {
+			return history{}, err
+		}
+	}
 	return h, nil
+}
+
+// forgetSave removes what a roll call's saves only repeat from the save seq, which the decision undoneBy has undone.
+// Otherwise a time correction would derive the undone marks from their lists again.
+func (a *applier) forgetSave(h history, seq, undoneBy uint64) error {
+	decision, err := a.Event(undoneBy)
+	if err != nil {
+		return err
+	}
+	step, _ := decision.Detail.(attendance.UndoStep)
+	var reverted []uint64
+	for part := max(step.First, a.Meta().FirstSeq); part < undoneBy; part++ {
+		e, err := a.Event(part)
+		if err != nil {
+			return err
+		}
+		reverted = append(reverted, e.DataSubject())
+	}
+	reverted = attendance.Union(reverted, nil)
+
+	var before attendance.RollCall
+	for i, s := range h.saves {
+		call, _ := s.Content.(attendance.RollCall)
+		if s.Seq < seq {
+			before = call
+		} else if s.Seq < undoneBy {
+			h.saves[i].Content = call.WithRowsOf(before, reverted)
+		}
+	}
+	return nil
 }
 
 // otherHistory is like historyOf, but reuses the given history if that is already the history of the fact id.

@@ -142,6 +142,16 @@ func TestTimeCorrectionSkipsASaveThatWasUndoneAlone(t *testing.T) {
 	w.refused(attendance.Undo{Seq: kept, OneSave: true}, attendance.UnknownSeq)
 }
 
+func TestTimeCorrectionMovesNoMarkThatASaveRepeatsFromAnUndoneOne(t *testing.T) {
+	w := newWeek(t, 2)
+	w.misdateTuesday(func() {
+		wrong := w.saveMarks(w.monday, map[uint64]attendance.Code{2: attendance.Absent})
+		w.saveMarks(w.monday, map[uint64]attendance.Code{3: attendance.Present})
+		w.undoSave(wrong)
+	}).carryOut()
+	w.wantMarks(w.monday+1, map[uint64]attendance.Code{3: attendance.Present})
+}
+
 // A time correction stores notes without a key, and so does this entry. Release 0.9.0 refuses the undo of such a note
 // if the sender's next event follows in the same entry.
 func TestStoredLogRefusesTheUndoOfAKeylessNoteWithinAnEntry(t *testing.T) {

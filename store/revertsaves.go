@@ -214,14 +214,45 @@ func findInForce(saves []save) inForce {
 	for i, s := range slices.Backward(saves) {
 		for _, user := range s.people() {
 			buildsOn := func(later save) bool {
-				return later.Seq < s.undoneBy && slices.Contains(all[user], later.Seq) && !later.disputes(s, user)
+				isInForce := later.Seq < s.undoneBy && slices.Contains(all[user], later.Seq)
+				return isInForce && !later.disputes(s, user) && !later.confirms(user)
 			}
 			if s.undoneBy == 0 || slices.ContainsFunc(saves[i+1:], buildsOn) {
 				all[user] = append(all[user], s.Seq)
 			}
 		}
 	}
+	all.dropConfirmations(saves)
 	return all
+}
+
+// dropConfirmations removes the marks that only confirm an absence that is no longer in force.
+func (x inForce) dropConfirmations(saves []save) {
+	for i, s := range saves {
+		for _, user := range s.replaced.Missing {
+			if !s.confirms(user) {
+				continue
+			}
+			for _, earlier := range slices.Backward(saves[:i]) {
+				wasUndone := earlier.undoneBy != 0 && earlier.undoneBy < s.Seq
+				if wasUndone || !slices.Contains(earlier.people(), user) {
+					continue
+				}
+				if !slices.Contains(x[user], earlier.Seq) {
+					x[user] = slices.DeleteFunc(x[user], func(seq uint64) bool { return seq == s.Seq })
+				}
+				break
+			}
+		}
+	}
+}
+
+// confirms reports whether s has only repeated a user's absence, from a row that the teacher left untouched. For
+// example, Ani is marked absent at 07:30. A save for Budi at 08:30, when she is overdue, marks her absent again.
+func (s save) confirms(user uint64) bool {
+	mark, isAdded := s.addedMark(user)
+	isRepeated := isAdded && !mark.IsTick() && mark.Yields == attendance.YieldsToAll
+	return isRepeated && slices.Contains(s.replaced.Missing, user)
 }
 
 // disputes reports whether s has put the opposite mark about a user beside that of an earlier save, instead of
@@ -345,15 +376,8 @@ func remainingVersion(saves []save, changes inForce) attendance.Fact {
 		reverted := slices.DeleteFunc(s.people(), func(user uint64) bool {
 			return len(changes[user]) > 0 && changes[user][0] >= s.Seq
 		})
-		restore := func(now, before []uint64) []uint64 {
-			return attendance.Union(attendance.Minus(now, reverted),
-				attendance.Minus(before, attendance.Minus(before, reverted)))
-		}
-		call.Missing = restore(call.Missing, s.replaced.Missing)
-		call.Present = restore(call.Present, s.replaced.Present)
+		call = call.WithRowsOf(s.replaced, reverted)
 	}
-	unlisted := attendance.Minus(call.Unmentioned, attendance.Union(call.Missing, call.Present))
-	call.Unmentioned = attendance.Minus(call.Unmentioned, unlisted)
 	f.Content = call
 	return f
 }

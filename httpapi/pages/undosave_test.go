@@ -72,6 +72,23 @@ func TestUndoOfAnEarlierSaveNamesWhatALaterOneChanged(t *testing.T) {
 	s.WantCount("notes", 0)
 }
 
+// The last save is for Budi, but also confirms the absence of Ani, who is overdue by then.
+func TestUndoOfAnAbsenceTakesItsConfirmationAlong(t *testing.T) {
+	t.Parallel()
+	s, _ := newTakenRoll(t)
+	wrong := saveRoll(s.OpenRoll(world.TeacherID, world.RollOfClass).Set(world.AniID, "never"))
+	s.SetClock(world.Monday, "09:30")
+	saveRoll(s.OpenRoll(world.TeacherID, world.RollOfClass).Set(world.BudiID, "excused"))
+	s.WantAni(world.Monday, "absent")
+
+	confirmUndo(s, world.TeacherID, wrong)
+	s.WantAni(world.Monday, "present")
+	s.WantDayMarks(world.BudiID, world.Monday, "excused")
+	if marks := s.Page(world.AdminID, "/api/v1/roll-calls/1"); strings.Contains(marks, `"missing":[3`) {
+		t.Errorf("the roll call still misses Ani: %s", marks)
+	}
+}
+
 func TestUndoKeepsWhatAColleagueSavedOnABlankForm(t *testing.T) {
 	t.Parallel()
 	for answer, want := range map[string]string{"present": "present", "sick": "sick", "absent": "not_yet"} {
