@@ -15,6 +15,12 @@ func (f *EvalInput) IsClub(day Day, group uint64) bool {
 	return !f.IsStaff && f.isDepartment(day, group) && f.hasClass(day) && !f.hasHoursOf(day, group)
 }
 
+// IsOnlyClub reports whether a group records no school day of the person. That is the case if it is her club, and if
+// she need not attend school because she is between two classes.
+func (f *EvalInput) IsOnlyClub(day Day, group uint64) bool {
+	return f.IsClub(day, group) || f.Classless.Overlaps(day.Only())
+}
+
 // hasHoursOf reports whether a group's schedule or special day applies to the person on a day. A schedule of the
 // person's own does not take her out of that group's care, so it is ignored.
 func (f *EvalInput) hasHoursOf(day Day, group uint64) bool {

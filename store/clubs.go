@@ -43,19 +43,13 @@ func (r *ReadTx) Club(group uint64, day attendance.Day) (c Club, _ error) {
 		if !f.InAny(day, group) {
 			continue
 		}
-		if isOnlyClub(&f, day, group) {
+		if f.IsOnlyClub(day, group) {
 			c.Members = append(c.Members, id)
 		} else {
 			c.Others = append(c.Others, id)
 		}
 	}
 	return c, nil
-}
-
-// isOnlyClub reports whether a group records no school day of a person. That is the case if it is her club, and if she
-// need not attend school because she is between two classes.
-func isOnlyClub(f *attendance.EvalInput, day attendance.Day, group uint64) bool {
-	return f.IsClub(day, group) || f.Classless.Overlaps(day.Only())
 }
 
 // ClubDays returns the days of the register on which a department is only a club for a user, as in [Club.Members]. The
@@ -86,7 +80,7 @@ func (g *Register) ClubDays(user, department uint64) (days attendance.DaySet, _ 
 	f.Entered = g.factsFor(f.Groups)
 
 	for _, p := range steadyParts(&f, g.period) {
-		if isOnlyClub(&f, p.Since, department) {
+		if f.IsOnlyClub(p.Since, department) {
 			days = days.With(p)
 		}
 	}

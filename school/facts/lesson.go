@@ -227,7 +227,7 @@ func completeReports(
 
 		f.Observations = f.Observations.WithoutTicksOf(id) // The report takes back the lesson's own present mark.
 		session, _ := f.SessionOf(l.Slot)
-		if !l.HasPeriods && f.IsClub(session.Day, l.GroupID) {
+		if !l.HasPeriods && f.IsOnlyClub(session.Day, l.GroupID) {
 			if err := checkClubReport(s, *report, session.Day); err != nil {
 				return nil, err
 			}
