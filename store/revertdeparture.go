@@ -3,6 +3,7 @@ package store
 import (
 	"cmp"
 	"errors"
+	"math"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -111,9 +112,66 @@ func (r *ReadTx) beforeDepartures(u attendance.User) (all []Person, _ error) {
 		if day == 0 || c.after.User.PlannedLastDay() != day {
 			break
 		}
-		all, day = append(all, c.before), c.before.User.PlannedLastDay()
+		before, err := r.withoutUndonePromotions(c.before, seq, day)
+		if err != nil {
+			return nil, err
+		}
+		all, day = append(all, before), c.before.User.PlannedLastDay()
 	}
 	return all, nil
+}
+
+// withoutUndonePromotions returns a person as she was before her departure in the event seq, but without the promotions
+// that were undone since. Those undos have skipped her, because they came after her last day.
+func (r *ReadTx) withoutUndonePromotions(before Person, seq uint64, lastDay attendance.Day) (_ Person, err error) {
+	endsLater := func(m Membership) bool {
+		return slices.ContainsFunc(m.Days, func(p attendance.DayRange) bool {
+			return lastDay < p.Until && p.Until < attendance.Forever
+		})
+	}
+	if !slices.ContainsFunc(before.Memberships, endsLater) { // Most people have no plan, and need no search.
+		return before, nil
+	}
+
+	x := personPlan{Person: before}
+	x.Memberships = slices.Clone(before.Memberships)
+	r.Events(seq, math.MaxInt, func(seq uint64, stored []byte) bool {
+		var typ attendance.EventType
+		typ, err = attendance.TypeOfEvent(stored)
+		if err != nil || typ != attendance.PromotionUndone {
+			return err == nil
+		}
+		var e attendance.Event
+		e, err = decodeEvent(seq, stored)
+		if p, ok := e.Detail.(attendance.Promotion); ok {
+			x.moveBack(p)
+		}
+		return err == nil
+	})
+	return x.Person, err
+}
+
+// moveBack takes back a promotion or a graduation, if it has moved the person.
+func (x *personPlan) moveBack(p attendance.Promotion) {
+	former, ok := x.daysIn(p.From, Member).Find((p.On - 1).Only())
+	if !ok || former.Until != p.On {
+		return
+	}
+	stay, isMoved := x.daysIn(p.To, Member).Find(p.On.Only())
+	if p.To == 0 && x.User.LastDay == p.On-1 {
+		x.User.LastDay = 0
+		stay, isMoved = p.On.Onwards(), true
+	}
+	if !isMoved {
+		return
+	}
+
+	for i, m := range x.Memberships {
+		if m.Group == p.To && m.Part == Member {
+			x.Memberships[i].Days = m.Days.Without(stay)
+		}
+	}
+	x.addDays(Membership{p.From, Member, x.User.ID, attendance.DaySet{stay}})
 }
 
 // resume gives x the days of a track back that follow her departure. before is the person before it, or zero. resume

@@ -124,6 +124,14 @@ var cancelCases = map[string]cancelCase{
 	"last day before a graduation": {
 		before: func(p planning) { p.Do(attendance.Promote{From: p.a, On: p.Today() + 20}) }, plan: aniLeaves,
 	},
+	"last day before an undone graduation": {
+		before: func(p planning) { p.Do(attendance.Promote{From: p.a, On: p.Today() + 20}) }, plan: aniLeaves,
+		after: func(p planning) { p.Do(attendance.UndoPromotion{From: p.a}) },
+	},
+	"last day before an undone promotion": {
+		before: func(p planning) { p.Do(attendance.Promote{From: p.a, To: p.b, On: p.Today() + 20}) }, plan: aniLeaves,
+		after: func(p planning) { p.Do(attendance.UndoPromotion{From: p.a}) },
+	},
 	"last day that was changed twice": {
 		before: func(p planning) { p.Do(p.join(p.ani, p.b, 20)) },
 		plan:   func(p planning) uint64 { p.depart(p.ani, 5); p.depart(p.ani, 30); return aniLeaves(p) },
