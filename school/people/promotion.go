@@ -194,8 +194,10 @@ func PromoteClasses(ctx context.Context, c *access.Caller, key string, p Promoti
 		byClass[b.From] = b
 	}
 	// Store the request while it runs, so that it can be finished after an interruption.
-	if err := noteRequest(ctx, c, p); err != nil {
-		return nil, problem.NotDone(key, err)
+	if len(commands) > 0 { // Otherwise the request is refused, and must not mark any repeaters.
+		if err := noteRequest(ctx, c, p); err != nil {
+			return nil, problem.NotDone(key, err)
+		}
 	}
 
 	outcome := changeClasses(ctx, c, key, byClass, p.Targets)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/internal/unchecked"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/schooltest"
 )
@@ -32,6 +33,25 @@ func TestPromotionOfAClassWithADeactivatedPupilCanBeRepeated(t *testing.T) {
 }
 
 // After a power cut the form is lost, so the second request has a new key, and only the values that the page offers.
+func TestPromotionWithoutClassesMarksNoRepeater(t *testing.T) {
+	s := schooltest.New(t)
+	admin, ani := s.AddUser("Admin", attendance.Admin), s.AddUser("Ani", attendance.Student)
+	s.AddGroup("7A", attendance.Class, []uint64{ani})
+	caller := s.Caller(admin)
+
+	request := people.Promotions{On: s.Today() + 7, Except: []uint64{ani}}
+	if _, err := people.PromoteClasses(t.Context(), caller, "key", request); err == nil {
+		t.Fatal("a promotion without classes has succeeded")
+	}
+	_, err := caller.Read(t.Context(), access.Strong, func(tx *access.Scope) error {
+		if version := unchecked.Tx(tx).ItemVersion("repeaters"); version != 0 {
+			t.Errorf("the refusal has stored version %d of the repeaters", version)
+		}
+		return nil
+	})
+	s.Must(err)
+}
+
 func TestInterruptedPromotionKeepsItsRepeaters(t *testing.T) {
 	schooltest.EachFault(t, func(s *schooltest.School, inject func(func())) {
 		admin := s.AddUser("Admin", attendance.Admin)
