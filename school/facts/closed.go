@@ -78,13 +78,18 @@ func daysOf(s *access.Scope, c attendance.Content) (attendance.DayRange, error) 
 // ChangedMonths returns the closed months that replacing a note or a correction affects. Either version may be nil.
 //
 // A note may reach into a closed month and still be changed, as long as its effect on that month stays the same.
+// Its text explains that month's codes, so only an administrator may change the text.
 func ChangedMonths(s *access.Scope, old, changed attendance.Content) ([]recap.Selection, error) {
 	_, months, err := closedMonths(s, old, changed)
 	after, isNote := changed.(attendance.Note)
 	if err != nil || !isNote {
 		return months, err
 	}
-	differs, err := differIn(s, months, as[attendance.Note](old), after)
+	before := as[attendance.Note](old)
+	if before.Text != after.Text && s.Viewer.Role != attendance.Admin {
+		before = attendance.Note{} // For this caller, it is another note.
+	}
+	differs, err := differIn(s, months, before, after)
 	if err != nil || !differs {
 		return nil, err
 	}
