@@ -1178,7 +1178,7 @@ paths:
         Stores a fixed copy of the month's attendance, called a revision, for each group whose results are new or have
         changed. It is safe to repeat. In a closed month, a note or a correction needs an administrator and a reason,
         and stores the next revision. With extended permissions, the principal may also close a month, but can store
-        only the first revision.
+        only the first revision. The reason explains a change, so it is ignored for a first revision.
       x-access: {admin: allowed}
       x-problems: [fact_changed, month_closed, no_leader, not_found, not_now, partly_done, unknown_outcome]
       requestBody:
@@ -3126,8 +3126,8 @@ paths:
       tags: [Days]
       summary: Undo a roll call
       description: >-
-        Undoes all saves of the roll call, like POST /events/{seq}/undo. In a closed month, use that route, which takes
-        the reason.
+        Undoes all saves of the roll call, like POST /events/{seq}/undo, and so deletes the notes and corrections that
+        they have entered. In a closed month, use that route, which takes the reason.
       x-access: {teacher: group, admin: all}
       x-problems: [month_closed, own_case]
       parameters:
@@ -3635,7 +3635,8 @@ paths:
       summary: Set a membership by date
       description: >-
         Sets the period in which users belong to the group. Days before since are unchanged. If until equals since, the
-        users leave the group on that day. Members who join a class leave all other classes for that period.
+        users leave the group on that day. Members who join a class leave all other classes for that period, so
+        their planned moves in it are cancelled.
       x-access: {admin: allowed}
       x-problems: [group_full, not_a_teacher, unknown_group, unknown_user]
       parameters:
@@ -3747,7 +3748,7 @@ paths:
       description: >-
         The members' accounts and records are kept. A group that has ever had members is archived: the group and user
         routes treat it as deleted, but its attendance codes are kept. /recap, /days and /closings still accept its id
-        for those days.
+        for those days. Planned moves into the group are cancelled.
       x-access: {admin: allowed}
       x-problems: [group_not_empty, partly_done, unknown_group]
       parameters:
@@ -6218,7 +6219,11 @@ components:
                 type: integer
                 description: Group of the roll call, group that is deleted, or group to which the person returns.
                 examples: [1]
-              stays: {type: boolean, description: 'Whether it has changed since the act, so that the undo leaves it.'}
+              stays:
+                type: boolean
+                description: >-
+                  Whether the undo leaves it, usually because it has changed since the act. The mark that a teacher got
+                  for taking a roll call always stays.
               deletes:
                 type: boolean
                 description: True if the act created this roll call, note or other fact, so that the undo deletes it.

@@ -61,6 +61,9 @@ func jsonUndo(p undo.Plan) undoJSON {
 	for _, c := range p.Changes {
 		out.Changes = append(out.Changes, undoChangeJSON(c))
 	}
+	for _, teacher := range p.AtWork {
+		out.Changes = append(out.Changes, undoChangeJSON{What: undo.Mark, UserID: teacher, Stays: true})
+	}
 	for _, m := range p.Closed {
 		out.Closed = append(out.Closed, closedMonthJSON{m.Days.Since.Time().Format(attendance.MonthLayout), m.GroupID})
 	}

@@ -16,6 +16,7 @@ type Plan struct {
 	Act
 	Changes []Change
 	Closed  []recap.Selection // the closed months that the undo affects
+	AtWork  []uint64          // the teachers who still count as present after the undo; see [Authors]
 
 	needsClosing bool // one of them must be closed again first
 
@@ -82,6 +83,11 @@ func Read(s *access.Scope, ref Ref) (Plan, error) {
 		return Plan{}, err
 	}
 	p.Changes = append(p.Changes, p.lost...)
+	if !act.IsUndone() {
+		if _, p.AtWork, err = Authors(s, act); err != nil {
+			return Plan{}, err
+		}
+	}
 	p.needsClosing, err = p.hasOtherChanges(s)
 	return p, err
 }

@@ -29,6 +29,15 @@ func TestRollCallIsUndoneThroughTheAPI(t *testing.T) {
 	s.Want(s.Send(world.AdminID, "POST /events/1/undo", ""), http.StatusNotFound, "not_found")
 }
 
+func TestUndoNamesTheTeacherWhoStaysPresent(t *testing.T) {
+	t.Parallel()
+	s := world.NewHomeroom(t)
+	seq := s.Must(world.SariID, "POST /roll-calls", world.WrongRollCall).At("seq")
+	done := s.Must(world.SariID, fmt.Sprintf("POST /events/%v/undo", seq), "")
+	world.WantParts(t, string(done.Bytes), fmt.Sprintf(`{"what":"mark","user_id":%d,"stays":true}`, world.SariID))
+	s.WantDayMarks(world.SariID, world.Monday, "present")
+}
+
 // rotateClasses moves each class of a school from world.NewBulkSchool to the next one, as one import. It returns a seq
 // of that act.
 func rotateClasses(s world.School, name string) (seq uint64) {
