@@ -164,24 +164,21 @@ type NoteAct struct {
 }
 
 // NoteActs returns the state changes that the caller may make to a note. Approving and refusing apply to the days
-// p.Offer. change is the event of the note's last change, or zero if that event was pruned. Undoing an approval turns
-// the note back into a request. Undoing the creation of a note withdraws it.
+// p.Offer. change is the event of the note's last change, or zero if that event was pruned. "undo" turns an approved
+// note back into a request. A page needs it only for an approval that is no act, such as a partial one.
 func NoteActs(s *access.Scope, n attendance.Note, p Progress, change attendance.Event) []NoteAct {
 	var acts []NoteAct
 	isOwn := n.UserID == s.Viewer.ID || change.Principal == s.Principal()
+	isApproval := change.Type == attendance.FactUpdated && n.Rank == 0 // Only an edit sets Rank.
 	switch {
 	case n.State == attendance.Requested && p.HasOffer():
 		return []NoteAct{{"approve", attendance.Approved}, {"refuse", attendance.Refused}}
 	case n.State == attendance.Refused && p.HasOffer():
 		return []NoteAct{{"approve", attendance.Approved}}
-	case n.State == attendance.Requested && isOwn && p.IsOpen():
-		acts = []NoteAct{{"withdraw", attendance.Withdrawn}}
-	case n.State == attendance.Approved && n.Rank != 0: // Only an edit sets Rank, so there is no approval to undo.
-		acts = []NoteAct{{"withdraw", attendance.Withdrawn}}
-	case n.State == attendance.Approved && change.Type == attendance.FactUpdated && mayHaveBeenRequested(n):
+	case n.State == attendance.Approved && isApproval && mayHaveBeenRequested(n):
 		acts = []NoteAct{{"undo", attendance.Requested}}
-	case n.State == attendance.Approved:
-		acts = []NoteAct{{"undo", attendance.Withdrawn}}
+	case n.State == attendance.Requested && isOwn && p.IsOpen(), n.State == attendance.Approved:
+		acts = []NoteAct{{"withdraw", attendance.Withdrawn}}
 	}
 	return slices.DeleteFunc(acts, func(act NoteAct) bool {
 		changed := n

@@ -140,9 +140,32 @@ func TestMyClassListsRequestsFirstAndUndoesEachTap(t *testing.T) {
 	s.Press(world.TeacherID, class, "excused")
 	s.WantRows(world.TeacherID, class, before[2], "person-5: Citra Sick S Undo", "person-4: Budi Excused I Undo")
 	s.WantRows(world.TeacherID, class+"?show=sick", "person-5: Citra Sick S Undo")
-	s.Press(world.TeacherID, class, "requested")
-	s.Press(world.TeacherID, class, "withdrawn")
+	s.Press(world.TeacherID, class, "undone")
+	s.Press(world.TeacherID, class, "undone")
 	s.WantRows(world.TeacherID, class, before...)
+	s.WantCount("notes?state=withdrawn", 0)
+}
+
+func TestUndoInARowRestoresARefusal(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchool(t)
+	s.Must(world.AniID, "POST /notes", `{"first":"2026-11-23","code":"sick"}`)
+	s.Must(world.TeacherID, "PATCH /notes/1", `{"state":"refused"}`)
+	s.Must(world.TeacherID, "PATCH /notes/1", `{"state":"approved"}`)
+	s.Press(world.TeacherID, "/groups/1", "undone")
+	s.WantCount("notes?state=refused", 1)
+}
+
+func TestUndoInARowIsRefusedToThePupilAndAfterAnEdit(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchool(t)
+	s.Must(world.TeacherID, "POST /notes", `{"user_id":3,"first":"2026-11-23","code":"sick"}`)
+	path, body := s.ButtonOf(s.Page(world.TeacherID, "/groups/1"), "undone")
+	s.Form(world.AniID, path, body, http.StatusNotFound)
+
+	s.Must(world.AdminID, "PATCH /notes/1", `{"last":"2026-11-24"}`)
+	s.Form(world.TeacherID, path, body, http.StatusConflict)
+	s.WantCount("notes?state=approved", 1)
 }
 
 func TestRequestThatWasWithdrawnMeanwhileIsNotApproved(t *testing.T) {

@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/undo"
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
@@ -159,6 +160,10 @@ func setNoteState(r *page.Request, in *page.Form, _ *page.NoView) (page.Next, er
 	seq, errSeq := in.Number("seq", 63)
 	if err := cmp.Or(errBack, errID, errSeq); err != nil {
 		return nil, err
+	}
+	if in.Get("state") == schoolday.UndoNote.State {
+		p, err := undo.RunAtOnce(r.Context(), r.Caller, in.Key, seq)
+		return schoolday.AfterButton(back, "undone").Naming(page.Details{User: p.UserID, Days: p.Days}), err
 	}
 	then := schoolday.AfterButton(back, "note_"+in.Get("state")).Naming(page.Details{Key: in.Key})
 	if !in.Values.Has("first") {

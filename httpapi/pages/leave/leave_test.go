@@ -63,7 +63,7 @@ func TestDeskSendsAPupilHomeOnce(t *testing.T) {
 		"!"+texttest.English(t, "flag.came_although_excused"))
 	s.WantAgreement()
 
-	s.Press(world.TeacherID, "/desk", "withdrawn")
+	s.Press(world.TeacherID, "/desk", "undone")
 	s.WantWords(world.TeacherID, "/desk/inside", "Citra")
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/undo"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -47,14 +48,34 @@ func NoteView(tx *access.Scope, f attendance.Fact, back string) (schoolday.Note,
 		return note, err
 	}
 	addProgress(tx, n, progress, &note)
-	for _, act := range facts.NoteActs(tx, n, progress, change) {
-		note.Acts = append(note.Acts, schoolday.NoteAct{Key: act.Name, State: act.State.String()})
+	if note.Acts, err = noteActs(tx, n, progress, change); err != nil {
+		return note, err
 	}
 	// If a teacher's leave is approved or can be as a whole, link to the page that chooses a substitute.
 	if (progress.HasOffer() && note.Offer == nil) || attendance.SetsCodes(n) {
 		note.StandIn, err = rollcall.StandInPathFor(tx, f, back)
 	}
 	return note, err
+}
+
+// noteActs returns the buttons of a note, whose last event is change. A note that has just been entered or approved
+// gets Undo instead of Withdraw.
+func noteActs(
+	tx *access.Scope, n attendance.Note, progress facts.Progress, change attendance.Event,
+) (acts []schoolday.NoteAct, _ error) {
+	if n.State == attendance.Approved && n.Rank == 0 && change.Seq != 0 { // Only an edit sets Rank.
+		isOffered, err := undo.OfferedAtOnce(tx, change.Seq)
+		if err != nil {
+			return nil, err
+		}
+		if isOffered {
+			return []schoolday.NoteAct{schoolday.UndoNote}, nil
+		}
+	}
+	for _, act := range facts.NoteActs(tx, n, progress, change) {
+		acts = append(acts, schoolday.NoteAct{Key: act.Name, State: act.State.String()})
+	}
+	return acts, nil
 }
 
 // listedNote is like NoteView, for a list that may contain notes of any day. If the note begins before attendance is

@@ -193,7 +193,7 @@ func TestTimeOfSendingSurvivesAnUndo(t *testing.T) {
 	report(mother, world.Monday, world.Monday)
 	s.SetClock(world.Monday, "10:23")
 	s.Press(world.TeacherID, "/", "approved")
-	s.Press(world.TeacherID, "/", "requested")
+	s.Press(world.TeacherID, "/", "undone")
 	mother.Open("/family", http.StatusOK, "Sent at 09:00.")
 }
 

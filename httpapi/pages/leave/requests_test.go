@@ -33,7 +33,7 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 
 	s.Press(world.PrincipalID, "/dashboard", "approved")
 	s.WantRequests(world.PrincipalID, "/dashboard", wati, strings.Replace(sari, "leave", "leave approved", 1)+" Undo")
-	s.Press(world.PrincipalID, "/dashboard", "requested")
+	s.Press(world.PrincipalID, "/dashboard", "undone")
 	s.Press(world.PrincipalID, "/dashboard", "approved")
 	s.Press(world.PrincipalID, "/dashboard", "refused")
 	world.WantParts(t, world.WordsOf(s.Page(world.WatiID, "/history")), "Official travel refused")

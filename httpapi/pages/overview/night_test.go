@@ -102,7 +102,7 @@ func TestArrivalAfterMidnightIsLateForTheRunningNight(t *testing.T) {
 func TestButtonsActOnTheRunningNight(t *testing.T) {
 	t.Parallel()
 	s := world.NewNightSchool(t, func(s world.School) { s.Press(world.TeacherID, "/groups/1", "excused") })
-	s.Press(world.TeacherID, "/groups/1", "withdrawn") // what was entered before midnight
+	s.Press(world.TeacherID, "/groups/1", "undone") // what was entered before midnight
 	s.Press(world.TeacherID, "/groups/1", "sick")
 	s.WantNights(world.BudiID, "sick, not_yet")
 }

@@ -7,12 +7,12 @@ import (
 	"github.com/hadir-school/hadir/tests/http/world"
 )
 
-func TestOnlyAnApprovalIsUndoneToARequest(t *testing.T) {
+func TestEditedNoteIsWithdrawnInsteadOfUndone(t *testing.T) {
 	t.Parallel()
 	s := world.NewSchool(t)
 	s.Must(world.AniID, "POST /notes", `{"first":"2026-11-23","code":"sick"}`)
 	// The page of another day lists the note with its own buttons.
-	const day, undo = "/people/3/days/" + world.Sunday, `name="state" value="requested"`
+	const day, undo = "/people/3/days/" + world.Sunday, `name="state" value="undone"`
 	for _, change := range []string{`{"last":"2026-11-25"}`, `{"text":"flu"}`, `{"code":"excused"}`} {
 		s.Must(world.TeacherID, "PATCH /notes/1", `{"state":"requested"}`)
 		s.Must(world.TeacherID, "PATCH /notes/1", `{"state":"approved"}`)

@@ -61,7 +61,7 @@ func TestUndoingPresentLeavesTheAttendanceCodeToLaterEvidence(t *testing.T) {
 	t.Parallel()
 	s := world.NewRollSchool(t)
 	s.OpenRoll(world.TeacherID, world.RollOfClass).All().Set(world.CitraID, "sick").Save()
-	world.WantParts(t, s.Page(world.TeacherID, "/groups/1"), "Undo") // Citra has the note of the button S.
+	world.WantParts(t, s.Page(world.TeacherID, "/groups/1"), "Withdraw") // The roll call has entered Citra's note.
 	form := s.OpenRoll(world.TeacherID, world.RollOfClass).Set(world.AniID, "never").Set(world.BudiID, "never").
 		Set(world.CitraID, "present")
 	form.Confirm("Came after all? On leave: Citra.")

@@ -74,6 +74,9 @@ func (n Note) Includes(day time.Time) bool {
 // NoteAct is a button that sets the state of a note. Its key selects the text.
 type NoteAct struct{ Key, State string }
 
+// UndoNote is the button that undoes the last change of a note, instead of setting a state.
+var UndoNote = NoteAct{Key: "undo", State: "undone"}
+
 // NoteEnd is the form that shortens or extends a leave. It sets the last day (the field "last"), the end time (the
 // field "until"), or both. With both, it also has the field "continuous", for a leave that runs through all its days
 // without a break.
