@@ -144,7 +144,7 @@ func (s *livedSchool) withServices(t *testing.T) func(*httpapi.Config) {
 		}
 		c.Accounts, c.Budget = nil, time.Minute
 		c.Exports, c.Backups = &world.FakeExports{}, world.NewBackups(keeper)
-		c.Jobs = promptJobs{&world.FakeJobs{API: func() *httpapi.API { return s.API }}}
+		c.Jobs = world.PromptJobs{FakeJobs: &world.FakeJobs{API: func() *httpapi.API { return s.API }}}
 		c.Journal = journal.New(own, c.Clock, c.Log)
 		t.Cleanup(func() {
 			if err := errors.Join(c.Journal.Close(), own.Close()); err != nil {
@@ -185,7 +185,7 @@ func (s *livedSchool) importPupils() {
 	for i := range livedPupils {
 		const list = "nama,nis,kelas,no hp ortu\n%c%cni Contoh,%d,X-%d,08100001%04d\n"
 		class := livedClasses[i%len(livedClasses)]
-		s.API.Jobs.(promptJobs).forget()
+		s.API.Jobs.(world.PromptJobs).Forget()
 		file := fmt.Sprintf(list, 'A'+i/26, 'a'+i%26, 260000+i, class, i)
 		s.Must(world.AdminID, "POST /imports?matches="+url.QueryEscape(`{"*":"new"}`), file, "Content-Type", "text/csv")
 		s.pupils[class] = append(s.pupils[class], uint64(livedFirstPupil+i))

@@ -8,20 +8,15 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/export/gateway"
-	"github.com/hadir-school/hadir/fsm"
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/web"
-	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/http/presstest"
@@ -105,49 +100,25 @@ func (s *pressedSite) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 // Fork implements presstest.Site. The copy has an API of its own, so it also starts with full rates and empty indexes.
-func (s *pressedSite) Fork(f func(presstest.Site) error) (err error) {
-	original := s.node.Machine.State()
-	content, err := os.ReadFile(original.Path())
-	if err != nil {
-		return err
-	}
-	dir, err := os.MkdirTemp(s.dir, "")
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	path := filepath.Join(dir, "state.db")
-	if err := os.WriteFile(path, content, 0o600); err != nil {
-		return err
-	}
-	state, err := store.OpenState(path, original.Options())
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, state.Close()) }()
+func (s *pressedSite) Fork(f func(presstest.Site) error) error {
+	return s.node.Fork(s.dir, func(node *world.FakeNode) error {
+		fork := *s
+		fork.node = node
+		if err := fork.aimGateway(); err != nil {
+			return err
+		}
 
-	fork := *s
-	fork.node = &world.FakeNode{
-		Clock: s.node.Clock, Level: s.node.Level, Index: s.node.Applied(), EditStatus: s.node.EditStatus,
-	}
-	fork.node.Machine = fsm.New(state, fsm.Options{Halt: func(reason error) { panic(reason) }})
-	if err := fork.aimGateway(); err != nil {
-		return err
-	}
-
-	c, node := s.api.Config, &streamlessNode{FakeNode: fork.node}
-	c.Node, c.Watcher = node, streamlessWatch{world.NewWatch(fork.node)}
-	c.Metrics = nil // Each API registers its own.
-	c.SelfCheck = &http.Client{Transport: &fork}
-	c.Queue = &world.FakeQueue{Node: fork.node, Entries: make(map[string]store.OutboxEntry)}
-	c.Jobs = s.api.Jobs.(promptJobs).copyFor(func() *httpapi.API { return fork.api })
-	c.Trace = world.TraceTo(s.trace)
-	if fork.api, err = httpapi.New(c); err != nil {
-		return err
-	}
-	defer fork.api.Close(context.Background())
-	node.hasStarted.Store(true)
-	return f(&fork)
+		c := s.api.Config
+		c.SelfCheck = &http.Client{Transport: &fork}
+		c.Trace = world.TraceTo(s.trace)
+		api, err := world.NewQuietAPI(c, node)
+		if err != nil {
+			return err
+		}
+		defer api.Close(context.Background())
+		fork.api = api.API
+		return f(&fork)
+	})
 }
 
 // aimGateway replaces a stored gateway with the stand-in. Each POST goes to a new fork, so this precedes each trial.
@@ -175,43 +146,3 @@ func (s *pressedSite) aimGateway() error {
 	}
 	return nil
 }
-
-// streamlessNode shows no state to an API that starts, and streamlessWatch reports no commits. So the stream, which no
-// link or form opens, stays empty. Loading the latest events into it would be half of the cost of a fork.
-type streamlessNode struct {
-	*world.FakeNode
-	hasStarted atomic.Bool
-}
-
-func (n *streamlessNode) Read(
-	ctx context.Context, how cluster.Read, f func(*store.ReadTx) error,
-) (cluster.Freshness, error) {
-	if !n.hasStarted.Load() {
-		return cluster.Freshness{}, nil
-	}
-	return n.FakeNode.Read(ctx, how, f)
-}
-
-type streamlessWatch struct{ *world.FakeWatch }
-
-func (streamlessWatch) Subscribe(func(fsm.Commit)) {}
-
-// promptJobs runs each job before Start returns.
-type promptJobs struct{ *world.FakeJobs }
-
-func (p promptJobs) Start(ctx context.Context, t jobs.Task) (jobs.Job, error) {
-	job, err := p.FakeJobs.Start(ctx, t)
-	if err != nil {
-		return job, err
-	}
-	_ = p.Work(ctx) // The job keeps the error, and its page shows it.
-	return job, nil
-}
-
-func (p promptJobs) copyFor(api func() *httpapi.API) promptJobs {
-	return promptJobs{&world.FakeJobs{
-		API: api, Jobs: slices.Clone(p.Jobs), Tasks: slices.Clone(p.Tasks), Results: slices.Clone(p.Results),
-	}}
-}
-
-func (p promptJobs) forget() { *p.FakeJobs = world.FakeJobs{API: p.API} }

@@ -53,6 +53,7 @@ type Report struct {
 	Links, Forms int
 	Refused      int // kinds of forms that were checked for Breadth.Refusals
 	Faults       []Fault
+	Unsent       []Button // that Breadth.OnlyLinks has left out
 }
 
 // Crawl presses what a site offers to a visitor. Its error means that a page cannot be read, or that the site cannot
@@ -117,6 +118,9 @@ func (c *crawler) exploreFork(ctx context.Context, site Site, b browser, queue [
 		}
 
 		if c.OnlyLinks {
+			for _, o := range posts {
+				c.report.Unsent = append(c.report.Unsent, Button{o})
+			}
 			return nil
 		}
 		for _, o := range posts {
@@ -163,10 +167,14 @@ func (c *crawler) press(ctx context.Context, b browser, o offer) ([]offer, error
 	if doc == nil {
 		return nil, nil
 	}
+	var part *url.URL
 	if o.isPart {
-		at = o.page
+		at, part = o.page, at
 	}
 	found, err := offersOf(at, doc, c.answers, c.Choices)
+	for i := range found {
+		found[i].part = part
+	}
 	if err != nil || !c.Shown {
 		return found, err
 	}

@@ -26,6 +26,7 @@
 // and reports the time and the size of each response. [Remote] connects it to a socket.
 //
 // To follow one specific path through the pages, use a [Browser], which reads and submits forms as the crawler does.
+// Package laws presses each [Button] that a crawl finds, and checks whether the result is right.
 //
 // # Invariants
 //

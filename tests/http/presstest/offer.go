@@ -22,7 +22,7 @@ type offer struct {
 	method string
 	url    *url.URL // with the fields of a GET form
 	isPart bool     // a script puts the response into the page
-	part   *url.URL // of the fragment that contains the offer; only a walk sets it
+	part   *url.URL // of the fragment that contains the offer; nil if the page itself does
 
 	form *submission // nil for a link
 	link *html.Node  // nil for a form

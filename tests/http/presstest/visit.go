@@ -52,8 +52,11 @@ func (b Browser) load(ctx context.Context, o offer) (Page, error) {
 type Page struct {
 	Status   int
 	Location string // of a redirect
-	url      *url.URL
-	doc      *html.Node
+	// IsRedirected reports whether [Browser.Visit] or [Browser.Submit] has followed a redirect.
+	IsRedirected bool
+
+	url *url.URL
+	doc *html.Node
 }
 
 // Texts returns the text of each element with a tag, such as "section", or with that id.

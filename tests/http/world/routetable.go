@@ -124,3 +124,13 @@ func TraceTo(f func(TracedRequest)) func(*auth.Request) {
 		f(traced)
 	}
 }
+
+// KeyOf returns the method and the path pattern of a line such as "POST /undo/7"; "" if it has no route.
+func (table RouteTable) KeyOf(line string) string {
+	method, path, _ := strings.Cut(line, " ")
+	route, found := table.find(&http.Request{Method: method, URL: &url.URL{Path: path}})
+	if !found {
+		return ""
+	}
+	return route.Method + " " + PlainPath(route.Path)
+}
