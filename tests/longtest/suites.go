@@ -44,6 +44,8 @@ var All = []Suite{
 	long("figures", "./tests/http", "TestReportsOfGeneratedYearsAgree").
 		checks("school/reports/recap school/reports/absence school/reports/monthend school/reports/risk"),
 	long("mistakes", "./tests/http", "TestUndoneMistakesLeaveNoTrace").checks("school/undo fsm store"),
+	long("laws", "./tests/http/laws", "TestEachPressObeysTheLaws", "TestRandomWalksObeyTheLaws").
+		checks("school/access school/undo school/facts school/people school/register fsm store"),
 	long("month", "./tests/system", "TestSchoolWithoutAGateLivesAMonthByTheGuide").
 		checks("ui/src school/register school/reports/monthend httpapi/pages ui/templates"),
 	long("messages", "./tests/system", "TestMessagesOfAMorningWithAnOutage").
