@@ -263,15 +263,21 @@ func sortedRows(rows map[uint64][]any) (out [][]any) {
 // logRow returns the row of attendance_logs for an event.
 func logRow(e attendance.Event) []any {
 	var kind, reason, date, proposed any
+	user := eventjson.UserID(e)
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
 		kind, reason = d.Kind.String(), optional(d.Reason.String())
 		date, proposed = sqlDate(d.Day), sqlTime(d.ProposedAt)
 	case attendance.Refusal:
 		reason = optional(d.Reason.String())
+	case attendance.UndoStep:
+		// An erasure must find the undo's reason. The rows of these two kinds stay as 0.9.0 has exported them.
+		if d.Kind != attendance.EntryAct && d.Kind != attendance.CardLinkAct {
+			user = d.UserID
+		}
 	}
 	return []any{
-		int64(e.Seq), optional(int64(eventjson.AttendanceID(e))), e.Type.String(), optional(int64(eventjson.UserID(e))), kind, reason,
+		int64(e.Seq), optional(int64(eventjson.AttendanceID(e))), e.Type.String(), optional(int64(user)), kind, reason,
 		date, e.Node, e.Principal.String(), optional(e.Key), int64(e.Index), proposed,
 		string(eventjson.AppendData(nil, e)), sqlTime(e.At),
 	}

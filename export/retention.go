@@ -11,6 +11,9 @@ import (
 const (
 	clearColumns = `UPDATE attendances SET latitude = NULL, longitude = NULL, accuracy_m = NULL `
 	clearFields  = `JSON_REPLACE(payload, '$.latitude', NULL, '$.longitude', NULL, '$.accuracy_m', NULL`
+
+	clearUndoReason = `UPDATE attendance_logs SET payload = JSON_REPLACE(payload, '$.reason', '') ` +
+		`WHERE event_type = 'act.undone' AND `
 )
 
 // eraseUserSQL removes a user's personal data from the rows before an event, so that they match the erased events.
@@ -20,6 +23,11 @@ var eraseUserSQL = []string{
 		`, '$.note', '', '$.name', '', '$.email', '', '$.fact.text', '', '$.fact.reason', '', ` +
 		`'$.fact.sick', 0, '$.fact.excused', 0, '$.fact.absent', 0), ` +
 		`'$.sex', '$.identifiers') WHERE user_id = ? AND id < ?`,
+	clearUndoReason + `user_id = ? AND id < ?`,
+	// The undo of an entry or a card link has no user_id, but its act has. DISTINCT lets MySQL read the updated table.
+	clearUndoReason + `(payload LIKE '%"entry"%' OR payload LIKE '%"card_link"%') ` +
+		`AND CAST(JSON_EXTRACT(payload, '$.act') AS UNSIGNED) IN ` +
+		`(SELECT id FROM (SELECT DISTINCT id FROM attendance_logs WHERE user_id = ? AND id < ?) AS own)`,
 }
 
 // eraseLocationsSQL removes the coordinates from the rows of a range of events.
