@@ -322,12 +322,18 @@ func (svc *Service) countAnswer(answer queue.Answer) {
 }
 
 // shownTo returns the outcome of sender's check-in as the caller may see it. A device sees only the coordinates that it
-// has sent itself. For example, a card that duplicates a check-in by phone does not reveal where the phone was.
+// has sent itself. For example, a card that duplicates a check-in by phone does not reveal where the phone was. Nor
+// does a teacher's duplicate, because the front desk may check in pupils whose records she may not read.
 func shownTo(c *access.Caller, sender attendance.Principal, outcome attendance.Outcome) attendance.Outcome {
-	if c.Device == nil || outcome.Record == nil {
+	if outcome.Record == nil {
 		return outcome
 	}
 	record := *outcome.Record
+	isTeachersDuplicate := outcome.Status == attendance.DuplicateStatus && c.User.Role == attendance.Teacher &&
+		record.UserID != c.User.ID
+	if c.Device == nil && !isTeachersDuplicate {
+		return outcome
+	}
 	if outcome.Status == attendance.DuplicateStatus { // The record belongs to the check-in that won.
 		sender = record.Evidence.By
 	}

@@ -48,6 +48,15 @@ func TestDeviceGetsOnlyTheCoordinatesThatItHasSent(t *testing.T) {
 		Bytes), world.AtSchool)
 }
 
+func TestDuplicateOfTheFrontDeskRevealsNoCoordinates(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchool(t)
+	s.AssignDuty("front_desk")
+	s.Must(world.CitraID, "POST /checkins", `{"type":"in",`+world.InBed+`}`)
+	r := s.Send(world.TeacherID, "POST /checkins", `{"type":"in","user_id":5}`)
+	world.WantParts(t, string(r.Bytes), `"latitude":null,"longitude":null,"accuracy_m":null`)
+}
+
 func TestArrivalWithoutEvidenceLongBeforeSchoolIsDoubtful(t *testing.T) {
 	t.Parallel()
 	const vague = `"latitude":-6.2109,"longitude":106.8451,"accuracy_m":3000`
