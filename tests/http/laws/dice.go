@@ -99,6 +99,8 @@ func (s *site) valueOf(name string, d dice) any {
 		return d.longitude()
 	case "photo":
 		return s.letter(d)
+	case "latest":
+		return s.lastSeq()
 	case "event":
 		return oneOf(d, name, s.eventsAbout(pupilID)...)
 	case "note", "correction", "guardian", "lesson", "duty", "hours":

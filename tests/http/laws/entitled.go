@@ -3,6 +3,7 @@ package laws
 import (
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // This file has law 3: only the entitled change a day.
@@ -28,7 +29,18 @@ func (p press) isEntitled(r row) bool {
 	if isTakenBack && p.isEntitled(row{correction, r.person, 0, r.day}) {
 		return true // Taking a check-in back corrects a time.
 	}
+	isOwnWithdrawal := r.kind == request && r.person == p.who.user && p.opensNothing(r)
+	if isOwnWithdrawal || isDuplicateEvidence(p, r) {
+		return true
+	}
 	return !isOwnCase && (p.checked.mayChange(p.who, r) || p.before.mayChange(p.who, r))
+}
+
+// opensNothing reports whether all that a press has added to a row of requests is withdrawn. That has no time limit.
+func (p press) opensNothing(r row) bool {
+	return !slices.ContainsFunc(p.after.rows[r], func(value string) bool {
+		return !slices.Contains(p.before.rows[r], value) && !strings.Contains(value, "state=withdrawn")
+	})
 }
 
 // followsFromPermitted reports whether a row has changed because of a permitted change on the same day. A code

@@ -33,6 +33,13 @@ func isIndirectEffect(p press, cause row, person uint64) bool {
 	})
 }
 
+// Laws 3 and 4: a duplicate check-in stores no record, but docs/integrate/rules.md lets it count for today's code, as
+// when a pupil returns a minute after she has left.
+func isDuplicateEvidence(p press, r row) bool {
+	isCheckIn := strings.Contains(p.route, "/check-in ") || strings.HasSuffix(p.route, "/checkins")
+	return isCheckIn && r.kind == code && p.before.mayChange(p.who, row{checkIn, r.person, 0, r.day})
+}
+
 // Law 4: a refusal may store its audit event. A duplicate or rejected check-in is such an event, too.
 func onlyRecordsAttempt(e attendance.Event) bool {
 	return slices.Contains([]attendance.EventType{

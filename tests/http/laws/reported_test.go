@@ -59,3 +59,13 @@ func TestReportedWalksObeyTheLaws(t *testing.T) {
 		})
 	}
 }
+
+func TestReasonOfAnUndoLeavesTheExportWithItsPerson(t *testing.T) {
+	t.Parallel()
+	NewSchool(t).Check(t, Walk{IsErased: true, Steps: []Step{
+		{who: theHomeroom, call: `PATCH /notes/5 {"state":"approved"}`},
+		{who: theAdmin, call: `POST /events/$latest/undo {"reason":"$reason"}`},
+		{who: theAdmin, call: `POST /note-batches {"user_ids":[3],"first":"2026-12-09","code":"on_duty"}`},
+		{who: theAdmin, call: `POST /events/$latest/undo {"reason":"$reason"}`, dice: 1},
+	}})
+}

@@ -35,7 +35,8 @@ func (s *site) checkTrue(p press) {
 }
 
 func (s *site) checkRefusal(p press) {
-	if len(p.events) > 0 || len(p.changed) > 0 {
+	isChange := func(r row) bool { return !isDuplicateEvidence(p, r) }
+	if len(p.events) > 0 || slices.ContainsFunc(p.changed, isChange) {
 		s.fail(4, p.route+" is refused, but changes", "%s\n  is refused, but stores %d events:%s", p, len(p.events),
 			describe(p.changed, p.before, p.after))
 	}

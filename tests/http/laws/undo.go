@@ -63,12 +63,21 @@ func (s *site) repeat(steps []taken, without int) bool {
 			continue
 		}
 		var r reply
+		var idle *view // set if the step has stored only what was so already
+		if t.press.events != nil && t.press.changed == nil {
+			idle = s.view()
+		}
 		seq := s.lastSeq()
 		if a, ok := s.prepare(t.Step); ok {
 			r = a.send(s, t.who)
 		}
 		isSame := r.sent == t.press.sent && r.status == t.press.status
-		if !isSame || !slices.Equal(factsIn(s.changesAfter(seq)), factsIn(t.press.events)) {
+		events := s.changesAfter(seq)
+		if !isSame || (events == nil) != (t.press.events == nil) ||
+			!slices.Equal(factsIn(events), factsIn(t.press.events)) {
+			return false
+		}
+		if idle != nil && changedRows(idle, s.view()) != nil {
 			return false
 		}
 	}
