@@ -1,7 +1,6 @@
 package pages_test
 
 import (
-	"fmt"
 	"net/http"
 	"strings"
 	"testing"
@@ -136,33 +135,6 @@ func TestUndoOfAWholeRollCallNamesAllItsAuthors(t *testing.T) {
 	world.WantParts(t, asked, "· Guru, Admin", "The roll counts as not taken.", "notes of 2 people are deleted")
 	s.UndoIn(world.TeacherID, s.Page(world.TeacherID, world.RollOfClass))
 	s.WantCount("notes", 0)
-	s.WantAni(world.Monday, "not_yet")
-}
-
-func TestAPIUndoesAllSavesUnlessItAsksForOne(t *testing.T) {
-	t.Parallel()
-	s, _ := newTakenRoll(t)
-	excuse := func() string {
-		const body = `{"group_id":1,"date":"2026-11-23","marks":[{"user_id":3,"code":"excused"}]}`
-		return fmt.Sprint("/events/", s.Must(world.AdminID, "POST /roll-calls", body).At("seq"), "/undo")
-	}
-
-	one := excuse()
-	s.Want(s.Send(world.AdminID, "POST "+one+"?one_save=true", ""), http.StatusBadRequest, "invalid_query")
-	wantKind := func(request, body, want string) {
-		t.Helper()
-		if kind := s.Must(world.AdminID, request, body).At("kind"); kind != want {
-			t.Errorf("%s %s has the kind %v, want %s", request, body, kind, want)
-		}
-	}
-	wantKind("GET "+one+"?one_save=true", "", "roll_call_save")
-	for range 2 {
-		wantKind("POST "+one, `{"one_save":true}`, "roll_call_save")
-		s.WantAni(world.Monday, "present")
-	}
-
-	excuse()
-	wantKind("POST "+one, "", "roll_call") // The undone save still stands for its roll call.
 	s.WantAni(world.Monday, "not_yet")
 }
 

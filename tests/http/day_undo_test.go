@@ -29,6 +29,35 @@ func TestRollCallIsUndoneThroughTheAPI(t *testing.T) {
 	s.Want(s.Send(world.AdminID, "POST /events/1/undo", ""), http.StatusNotFound, "not_found")
 }
 
+func TestAPIUndoesAllSavesUnlessItAsksForOne(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchoolByRoll(t)
+	const first = `{"group_id":1,"date":"2026-11-23","marks":[{"user_id":3,"code":"present"}]}`
+	s.Must(world.TeacherID, "POST /roll-calls", first)
+	excuse := func() string {
+		const body = `{"group_id":1,"date":"2026-11-23","marks":[{"user_id":3,"code":"excused"}]}`
+		return fmt.Sprint("/events/", s.Must(world.AdminID, "POST /roll-calls", body).At("seq"), "/undo")
+	}
+
+	one := excuse()
+	s.Want(s.Send(world.AdminID, "POST "+one+"?one_save=true", ""), http.StatusBadRequest, "invalid_query")
+	wantKind := func(request, body, want string) {
+		t.Helper()
+		if kind := s.Must(world.AdminID, request, body).At("kind"); kind != want {
+			t.Errorf("%s %s has the kind %v, want %s", request, body, kind, want)
+		}
+	}
+	wantKind("GET "+one+"?one_save=true", "", "roll_call_save")
+	for range 2 {
+		wantKind("POST "+one, `{"one_save":true}`, "roll_call_save")
+		s.WantAni(world.Monday, "present")
+	}
+
+	excuse()
+	wantKind("POST "+one, "", "roll_call") // The undone save still stands for its roll call.
+	s.WantAni(world.Monday, "not_yet")
+}
+
 func TestUndoNamesTheTeacherWhoStaysPresent(t *testing.T) {
 	t.Parallel()
 	s := world.NewHomeroom(t)

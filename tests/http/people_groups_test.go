@@ -244,3 +244,21 @@ func TestFullGroupAcceptsNoMembers(t *testing.T) {
 	})
 	w.Want(w.Do(world.AdminID, "PATCH", "/api/v1/groups/3", `{"add_members":[2]}`), http.StatusConflict, "group_full")
 }
+
+func TestDepartmentsHeadCaresUntilAnAdministratorEndsThat(t *testing.T) {
+	t.Parallel()
+	s := world.NewSchool(t)
+	created := s.Must(world.AdminID, "POST /groups", `{"name":"Asrama","kind":"department","head_cares":true}`)
+	dormitory := fmt.Sprint("/groups/", created.At("id"))
+	wantCare := func(want bool) {
+		t.Helper()
+		if got := s.Must(world.AdminID, "GET "+dormitory, "").At("head_cares"); got != want {
+			t.Errorf("head_cares is %v, want %t", got, want)
+		}
+	}
+
+	s.Must(world.AdminID, "PATCH "+dormitory, `{"name":"Asrama Putri"}`)
+	wantCare(true)
+	s.Must(world.AdminID, "PATCH "+dormitory, `{"head_cares":false}`)
+	wantCare(false)
+}
