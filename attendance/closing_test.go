@@ -156,7 +156,8 @@ func TestImprintChangesNoHashOfAClosing(t *testing.T) {
 	x.Imprint, x.Cause = &Imprint{School: "SMP 1", Teachers: []uint64{2}}, 9
 	c := SystemCommand("n1", "key", PutFact{Content: x})
 
-	if SystemCommand("n1", "key", PutFact{Content: plain}).BodyHash() != c.BodyHash() || x.Fingerprint() != plain.Fingerprint() {
+	other := SystemCommand("n1", "key", PutFact{Content: plain})
+	if other.BodyHash() != c.BodyHash() || x.Fingerprint() != plain.Fingerprint() {
 		t.Error("the imprint changes the hash of the body, or the fingerprint")
 	}
 }

@@ -17,8 +17,8 @@ import (
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
-	"github.com/hadir-school/hadir/school/undo"
 	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/undo"
 )
 
 // This file builds a pupil's row in the staff's lists, and handles the row's buttons, such as "sick" or "check in". A
