@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/export/report"
 )
 
@@ -52,6 +53,45 @@ func TestErasureReachesTheExport(t *testing.T) {
 			r.wantEqual()
 			if after := queryCount(t, db, personal); before != 9 || after != 0 {
 				t.Errorf("%d rows with personal data, then %d", before, after)
+			}
+		})
+	}
+}
+
+func TestErasureReachesTheExportedReasonOfAnUndo(t *testing.T) {
+	for _, kind := range kinds {
+		t.Run(string(kind), func(t *testing.T) {
+			t.Parallel()
+			url, name := newTarget(t, kind)
+			school := newSchool(t, 50)
+			pupil := attendance.PutUser{Name: "pupil", Role: attendance.Student, Active: new(true)}
+			created, err := school.Do(attendance.SetLevel{Level: attendance.Level}, pupil, pupil)
+			must(t, err)
+			erased, other := created[1].ID, created[2].ID
+			staff := attendance.Principal{Kind: attendance.UserPrincipal, ID: 1}
+
+			for _, user := range []uint64{erased, other} {
+				entry := attendance.PutFact{Content: attendance.Correction{UserID: user, Day: 1, Session: 1, Reason: "x"}}
+				for _, act := range []attendance.Body{entry, attendance.RemoveUser{UserID: user}} {
+					entered := attendance.Command{Principal: staff, Node: "n1", Body: act}
+					done, err := school.Propose(t.Context(), cluster.Request{Command: entered})
+					must(t, err)
+					_, err = school.Do(attendance.Undo{Seq: done.Outcome.Seq, Reason: "in hospital", UserID: user})
+					must(t, err)
+				}
+			}
+			r := start(t, school, url)
+			r.waitForAll()
+			db := openDB(t, url, name)
+			const reasons = `SELECT COUNT(*) FROM attendance_logs WHERE payload LIKE '%in hospital%'`
+			before := queryCount(t, db, reasons)
+
+			_, err = school.Do(attendance.DeactivateUser{UserID: erased}, attendance.EraseUser{UserID: erased})
+			must(t, err)
+			r.waitForAll()
+			r.wantEqual()
+			if after := queryCount(t, db, reasons); before != 4 || after != 2 {
+				t.Errorf("%d reasons, then %d; want 4, then the other pupil's 2", before, after)
 			}
 		})
 	}
