@@ -209,12 +209,12 @@ func undoAct(r *page.Request, in *page.Form, d *UndoPage) (page.Next, error) {
 
 // concludeUndo returns to the page that has offered the undo. If that is unknown, it shows the undone act.
 func concludeUndo(r *page.Request, in *page.Form, _ *UndoPage, o bulk.Outcome) (page.Next, error) {
+	if o.AllStayed { // Another change has come first. The act's page says what stays.
+		return page.GoTo(page.URL(paths.WithID(paths.Undo, o.Act), "return", in.Get("return"))), o.Err
+	}
 	done := "undone"
 	if o.SomeStayed {
 		done = "undone_partly"
-	}
-	if o.AllStayed {
-		done = "not_undone"
 	}
 	back, err := url.Parse(cmp.Or(r.Site.ReturnURL(in.Get("return")), paths.Undo))
 	if err != nil {

@@ -102,7 +102,10 @@ func TestUndoKeepsWhatAColleagueSavedOnABlankForm(t *testing.T) {
 			second := saveRoll(admins)
 
 			s.WantWords(world.TeacherID, first, "Nothing is left to undo.", "Ani", "what was changed since stays")
-			confirmUndo(s, world.TeacherID, first)
+			kept := s.Form(world.TeacherID, first, "confirmed_save=true", http.StatusSeeOther)
+			if to := kept.Header.Get("Location"); strings.Contains(to, "did=") || !strings.HasPrefix(to, first) {
+				t.Errorf("an undo without an effect leads to %s, want its own page without a success message", to)
+			}
 			s.WantAni(world.Monday, "present")
 			s.WantDayMarks(world.BudiID, world.Monday, want)
 

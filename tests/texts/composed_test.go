@@ -74,7 +74,7 @@ func ofOutcomes(s *source) map[string]values {
 	const indirect = "checked_in received received_without_slip " +
 		"retried dismissed nothing_left export_empty export_kept export_retired closed_partly " +
 		"notices_discarded notices_released notices_told notices_unchanged " +
-		"family_signed_out note_uncounted undone undone_partly not_undone"
+		"family_signed_out note_uncounted undone undone_partly"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
 	const problems = "changed_meanwhile import_away import_gone interrupted nothing_picked own_password " +
 		"lost_in_restore time_unknown twelve_hour unclear"
