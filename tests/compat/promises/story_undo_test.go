@@ -7,7 +7,7 @@ func (s *school) takeBack() {
 	if !since(s.release, "0.9.0") {
 		return
 	}
-	class, p := s.createClass("Kenanga", 3)
+	class, p := s.createClass("Cempaka", 3)
 	undo := func(what string, seq float64) {
 		path := fmt.Sprintf("/events/%.0f/undo", seq)
 		s.do("preview the undo of "+what, "GET "+path, nil)
@@ -30,6 +30,6 @@ func (s *school) takeBack() {
 	s.do("delete a roll call", fmt.Sprint("DELETE /roll-calls/", deleted), nil)
 
 	undo("a removal", number(s.do("remove a pupil", fmt.Sprintf("POST /users/%d/remove", p[2]), nil).body, "seq"))
-	s.do("list of Kenanga", fmt.Sprint("GET /users/export?format=csv&class=", class), nil)
+	s.do("list of Cempaka", fmt.Sprint("GET /users/export?format=csv&class=", class), nil)
 	s.keep(fmt.Sprint("/groups/", class), fmt.Sprint("/notes?user_id=", p[0]))
 }
