@@ -107,7 +107,7 @@ func TestTeacherMovesTheEndOfAnOldNoteOnlyWithinTheDaysOfTheirOwn(t *testing.T) 
 	s.SetClock("2026-12-01", "09:00")
 	s.Must(world.AdminID, "POST /closings", `{"group_id":1,"month":"2026-11"}`)
 	change(`{"last":"2026-11-27"}`, "month_closed")
-	change(`{"text":"another reason"}`, "month_closed")
+	change(`{"last":"2026-12-03","text":"another reason"}`, "month_closed")
 	change(`{"last":"2026-12-04"}`, "")
 	change(`{"last":"2026-11-30"}`, "")
 
