@@ -24,8 +24,8 @@
 // pupil, with days passing. offers.go lists the pages and the API's writes that they use.
 //
 // Each undo that a press offers is tried on a fork at once, and again at the end of the walk. The later one is compared
-// with a twin that has taken all steps but the undone one. If a later step then sends another request or stores other
-// kinds of facts, it has relied on the undone press, and only laws 2 to 4 apply.
+// with a twin that has taken all steps but the undone one. If a later step then sends another request, stores other
+// kinds of facts or promotes other pupils, it has relied on the undone press, and only laws 2 to 4 apply.
 //
 // After a fault, [School.Check] removes steps for as long as the fault remains, and prints the rest.
 //

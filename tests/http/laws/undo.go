@@ -74,7 +74,7 @@ func (s *site) repeat(steps []taken, without int) bool {
 		isSame := r.sent == t.press.sent && r.status == t.press.status
 		events := s.changesAfter(seq)
 		if !isSame || (events == nil) != (t.press.events == nil) ||
-			!slices.Equal(factsIn(events), factsIn(t.press.events)) {
+			!slices.Equal(changesIn(events), changesIn(t.press.events)) {
 			return false
 		}
 		if idle != nil && changedRows(idle, s.view()) != nil {
@@ -84,15 +84,19 @@ func (s *site) repeat(steps []taken, without int) bool {
 	return true
 }
 
-// factsIn returns the kind and the person of each fact that some events change.
-func factsIn(events []attendance.Event) (facts []string) {
+// changesIn returns the kind and the person of each fact that some events change, and the people whom they promote. A
+// promotion names no pupil in its request, and so relies on the class list.
+func changesIn(events []attendance.Event) (changes []string) {
 	for _, e := range events {
-		if f, ok := e.Detail.(attendance.Fact); ok {
-			facts = append(facts, fmt.Sprintf("%v %T %d", e.Type, f.Content, e.DataSubject()))
+		switch d := e.Detail.(type) {
+		case attendance.Fact:
+			changes = append(changes, fmt.Sprintf("%v %T %d", e.Type, d.Content, e.DataSubject()))
+		case attendance.Promotion:
+			changes = append(changes, fmt.Sprint(e.Type, d.Users))
 		}
 	}
-	slices.Sort(facts)
-	return facts
+	slices.Sort(changes)
+	return changes
 }
 
 // checkExact checks the rows in which the school after the undo u differs from the school without p.

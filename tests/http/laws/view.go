@@ -317,23 +317,27 @@ func (v *view) addStored(tx *store.ReadTx) error {
 
 func (v *view) addUser(tx *store.ReadTx, u attendance.User) error {
 	v.users[u.ID] = u
-	if u.Removed {
-		return nil // No list has a removed person.
+	memberships, err := tx.MembershipsOf(u.ID)
+	if err != nil {
+		return err
 	}
+	v.memberships = append(v.memberships, memberships...)
+	if u.Removed {
+		return nil // No list has a removed person. Her days in closed months still give their teachers rights.
+	}
+
 	v.add(row{kind: password, person: u.ID}, fmt.Sprintf("%.4x", sha256.Sum256([]byte(tx.PasswordHash(u.ID)))))
 	v.add(row{kind: card, person: u.ID}, u.PrintedCard)
 	u.CreatedAt, u.UpdatedAt, u.SignInEpoch = 0, 0, 0
 	u.PrintedCard = ""
 	v.add(row{kind: account, person: u.ID}, fmt.Sprintf("%+v", u))
 
-	memberships, err := tx.MembershipsOf(u.ID)
 	for _, m := range memberships {
 		for _, p := range m.Days {
 			v.add(row{kind: membership, person: u.ID, group: m.Group}, fmt.Sprintf("part %d: %s", m.Part, spell(p)))
 		}
 	}
-	v.memberships = append(v.memberships, memberships...)
-	return err
+	return nil
 }
 
 func spell(p attendance.DayRange) string {
