@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // This file has law 3: only the entitled change a day.
@@ -25,7 +27,7 @@ func (s *site) checkEntitled(p press) {
 // isEntitled reports whether the actor had the right to change a row when the press was checked, or when it was stored.
 func (p press) isEntitled(r row) bool {
 	isOwnCase := r.person == p.who.user && r.kind == correction && len(p.after.rows[r]) > len(p.before.rows[r])
-	isTakenBack := r.kind == checkIn && len(p.after.rows[r]) < len(p.before.rows[r])
+	isTakenBack := r.kind == checkIn && (len(p.after.rows[r]) < len(p.before.rows[r]) || p.withdrawsRecord(r))
 	if isTakenBack && p.isEntitled(row{correction, r.person, 0, r.day}) {
 		return true // Taking a check-in back corrects a time.
 	}
@@ -34,6 +36,14 @@ func (p press) isEntitled(r row) bool {
 		return true
 	}
 	return !isOwnCase && (p.checked.mayChange(p.who, r) || p.before.mayChange(p.who, r))
+}
+
+// withdrawsRecord reports whether a press has withdrawn a record of a row. Its duplicate may count in its place.
+func (p press) withdrawsRecord(r row) bool {
+	return slices.ContainsFunc(p.events, func(e attendance.Event) bool {
+		tap, _ := e.Detail.(attendance.Tap)
+		return e.Type == attendance.RecordWithdrawn && tap.UserID == r.person && tap.Day == r.day
+	})
 }
 
 // opensNothing reports whether all that a press has added to a row of requests is withdrawn. That has no time limit.
