@@ -260,6 +260,15 @@ func isUndo(b presstest.Button) bool {
 	return strings.HasPrefix(b.Label(), "Undo") || strings.HasPrefix(b.Label(), "Cancel")
 }
 
+// namesEarlierEvent reports whether a button is about an event from before a press. A withdrawal, for example, may
+// uncover the row of an older note, with that note's Undo.
+func namesEarlierEvent(b presstest.Button, p press) bool {
+	return slices.ContainsFunc(b.Fields(), func(f presstest.Field) bool {
+		seq, err := strconv.ParseUint(f.Value, 10, 64)
+		return f.Name == "seq" && err == nil && seq < p.events[0].Seq
+	})
+}
+
 // undos returns the buttons Undo and Cancel in the confirmation, and those that the press has added to its page.
 func (b button) undos(before past, after *site, p press) (all []action) {
 	buttons := after.buttonsOn(p.page)
@@ -288,10 +297,10 @@ func (b button) undos(before past, after *site, p press) (all []action) {
 		}
 		seen = append(seen, u.Action().Path)
 		offered := button{u, b.dice.next(), kindsOfButtons(buttons)}
-		if u.Label() == "Undo" && !u.FollowsMessage() {
-			inRows = append(inRows, offered)
-		} else {
+		if u.Label() != "Undo" || u.FollowsMessage() {
 			all = append(all, offered)
+		} else if !namesEarlierEvent(u, p) {
+			inRows = append(inRows, offered)
 		}
 	}
 	if all == nil {
